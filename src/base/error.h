@@ -680,8 +680,8 @@ enum err error_from_number(int number);
 bool error_leaves_outcome_unknown(enum err code);
 
 #define HINT_ACTIVATE_VERSION                                                  \
-	"the members must first vote for the newest version: `bcai-gov "       \
-	"proposal submit --action upgrade --as KEY`"
+	"a protocol upgrade must activate first; if none is proposed or "      \
+	"scheduled, run `bcai-gov proposal submit --action upgrade --as KEY`"
 
 /* All rows, in the order of the table. */
 const struct error_info *error_table(size_t *count);

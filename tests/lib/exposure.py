@@ -18,7 +18,7 @@ def exposed_network(context: Context, *params: str, preset: str | None = "associ
     return context.network(
         validators=1, voters=[(name, 900000, 10) for name in MEMBERS], preset=preset,
         clock=Clock(context).for_all_processes(),
-        params=[f"protocol={protocol}", "halt.min_ms=365d", "epoch.length_ms=1d",
+        params=[f"protocol={protocol}", *["halt.min_ms=365d"] * (protocol >= 9), "epoch.length_ms=1d",
                 "consensus.heartbeat_ms=10m", *params,
                 *(f"{kind}.{rule}" for kind in ("technical", "constitutional")
                   for rule in ("delay_ms=0", "voting_ms=10m", "timelock_ms=0"))])

@@ -63,7 +63,9 @@ static const struct rpc_field EXPOSURE_GET_RESULT[] = {
 	{"remedy.action", "action", UNIT_NONE, "Its only action"},
 	{"remedy.proposal", "number or null", UNIT_ID,
 	 "A recent proposal for this purpose that has not ended; null if none "
-	 "was found"},
+	 "was found. An upgrade does not count if its height has passed, or "
+	 "if an idle network needs more than a year after the vote to reach "
+	 "it"},
 	{"upgrade", "object or absent", UNIT_NONE,
 	 "Effects of the upgrade on this network; present with "
 	 "`needs_upgrade`"},

@@ -23,6 +23,7 @@
 #include "cli/signing/requirements.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
+#include "cli/signing/upgrades.h"
 #include "cli/signing/validator_change.h"
 #include "cli/core/choices.h"
 #include "cli/elections/caveats.h"
@@ -185,7 +186,15 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 	int failed = CLI_EXIT_OK;
 
 	arena_init(&arena, ACTION_SPECS_ARENA_BYTES);
-	e = proposal_read_options(cli, &payload.submit, &description, &text);
+	/* Whether a title is needed depends on the action, so a mistyped action
+	 * is reported first. */
+	if (!cli_option(cli, "title") && !newest_version_is_requested(cli) &&
+	    action_specs_take(cli, "action", &payload.submit.actions, &arena,
+			      &text) == ERR_USAGE)
+		e = ERR_USAGE;
+	else
+		e = proposal_read_options(cli, &payload.submit, &description,
+					  &text);
 	if (!e && newest_version_is_requested(cli))
 		failed = newest_version_fill(cli, &payload.submit, &arena);
 	else if (!e)
@@ -622,6 +631,7 @@ static void show_preview(struct cli *cli, const json_t *p)
 	for (size_t i = 0; i < sizeof(ENDED) / sizeof(ENDED[0]); i++)
 		if (strcmp(json_get_text(p, "state"), ENDED[i]) == 0)
 			return;
+	upgrades_print_wait(cli, stdout, actions);
 	if (json_array_size(actions) == 0 ||
 	    cli_ask(cli, "proposal.preview",
 		    cli_params_number("proposal", number), &preview, &error))

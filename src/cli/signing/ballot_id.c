@@ -7,6 +7,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/signing/sign.h"
+#include "cli/signing/upgrades.h"
 #include "governance/proposals/proposal.h"
 #include "cli/signing/validator_change.h"
 #include "cli/signing/verified_proposal.h"
@@ -133,6 +134,9 @@ static int bind_all(struct cli *cli, struct ballot *ballots, uint32_t count,
 		else if (cli->remote) /* The proven version can be outdated. */
 			failed = sealing_require_public(cli,
 							ballots[i].proposal);
+		if (!failed && !takes_ids && !ballots[i].has_id &&
+		    cli->format == FORMAT_TABLE)
+			upgrades_print_wait_of(cli, ballots[i].proposal);
 		ballots[i].has_id = takes_ids;
 	}
 	assets_fini(&with.assets);

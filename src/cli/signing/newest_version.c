@@ -1,7 +1,6 @@
 #include "cli/signing/newest_version.h"
 
 #include "base/protocol.h"
-#include "cli/core/render.h"
 #include "cli/remote/remote.h"
 #include "cli/signing/sign.h"
 #include "governance/proposals/actions.h"
@@ -34,12 +33,40 @@ static int fetch(struct cli *cli, const struct payload_submit *s, json_t **out)
 		json_pack("{sIsI}", "starts_ms", (json_int_t)s->starts_ms,
 			  "ends_ms", (json_int_t)s->ends_ms);
 
-	if (!cli->remote)
-		return cli_call(cli, "exposure.get", params, out);
-	*out = remote_peek(cli->remote, "exposure.get", params);
-	return *out ? CLI_EXIT_OK
-		    : cli_fail_code(cli, ERR_UNREACHABLE,
-				    "it did not return the upgrade");
+	struct admin_error error;
+	const enum err e = cli->remote
+				   ? remote_ask_raw(cli->remote, "exposure.get",
+						    params, out, &error)
+				   : cli_ask(cli, "exposure.get",
+					     json_incref(params), out, &error);
+
+	json_decref(params);
+	if (e == ERR_RPC_PARAMS)
+		return cli_fail_with(cli, ERR_UPGRADE,
+				     "the node's release is too old to work "
+				     "out the upgrade; upgrade the node first",
+				     "if the new release is already installed, "
+				     "restart the node");
+	return e ? cli_fail(cli, &error) : CLI_EXIT_OK;
+}
+
+/* A second proposal would postpone the activation, or fail after its vote. */
+static int refuse_second(struct cli *cli, uint64_t proposal,
+			 const struct action_upgrade *u)
+{
+	char message[ERR_TEXT_BYTES], hint[ERR_TEXT_BYTES];
+	char build[HASH_HEX_BYTES];
+
+	hash_hex(build, &u->build);
+	(void)snprintf(message, sizeof(message),
+		       "proposal %" PRIu64 " for this upgrade is in progress",
+		       proposal);
+	(void)snprintf(hint, sizeof(hint),
+		       "vote on that proposal; to submit another anyway, give "
+		       "--title and --action \"upgrade %" PRIu32 " %s %" PRIu64
+		       "\"",
+		       u->version, build, u->height);
+	return cli_fail_with(cli, ERR_UPGRADE, message, hint);
 }
 
 static int take_action(struct cli *cli, struct action *out,
@@ -71,10 +98,8 @@ static int take_action(struct cli *cli, struct action *out,
 			"newest protocol version",
 			"install the same release for both");
 	if (json_get_number(remedy, "proposal"))
-		cli_note(cli,
-			 "warning: proposal %" PRIu64
-			 " for this upgrade is in progress",
-			 json_get_number(remedy, "proposal"));
+		return refuse_second(cli, json_get_number(remedy, "proposal"),
+				     &out->upgrade);
 	return CLI_EXIT_OK;
 }
 
@@ -131,11 +156,6 @@ int newest_version_fill(struct cli *cli, struct payload_submit *s,
 		 json_object_get(upgrade, "lockouts"));
 	add_list(cli, p,
 		 "Rules that change:", json_object_get(upgrade, "changes"));
-	if (json_get_number(upgrade, "idle_ms"))
-		cli_note(cli,
-			 "an idle network reaches the upgrade's height in "
-			 "about %s",
-			 show_duration(json_get_number(upgrade, "idle_ms")));
 	(void)snprintf(p->title, sizeof(p->title),
 		       "Activate protocol version %u", PROTOCOL_VERSION);
 	s->actions = (struct action_list){.list = &p->action, .count = 1};

@@ -1,5 +1,6 @@
 #include "cli/signing/verified_proposal.h"
 
+#include "admin/json/action_json.h"
 #include "base/clock.h"
 #include "base/json_bounds.h"
 #include "base/text.h"
@@ -11,6 +12,7 @@
 #include "cli/signing/action_spec.h"
 #include "cli/signing/election_text.h"
 #include "cli/signing/payload.h"
+#include "cli/signing/upgrades.h"
 #include "governance/proposals/proposal.h"
 
 #include <inttypes.h>
@@ -159,7 +161,11 @@ int verified_proposal_present(const struct verified_proposal *r,
 			      const struct hash *expected)
 {
 	if (cli->format == FORMAT_TABLE) {
+		json_auto_t *actions =
+			actions_value(&r->actions, TOKEN_UNIT_UNKNOWN);
+
 		print_proposal(r, cli);
+		upgrades_print_wait(cli, stderr, actions);
 		assets_print_payments(assets, cli, r->number, &r->actions);
 	}
 	if (expected && !hash_equal(expected, &r->id))

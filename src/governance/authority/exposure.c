@@ -37,23 +37,70 @@ static uint64_t ms_until_end(const struct governance *g,
 		     bounds.delay_max_ms + bounds.voting_max_ms);
 }
 
+static uint64_t ms_until_execution(const struct governance *g,
+				   struct vote_offsets dates)
+{
+	return ms_until_end(g, dates) + technical(g, PARAM_TYPE_TIMELOCK_MS);
+}
+
+static uint64_t heartbeat_of(const struct governance *g)
+{
+	return g->settings.network.value[NETWORK_CONSENSUS_HEARTBEAT_MS];
+}
+
+/* Without a heartbeat, a running deadline causes a block every hour. */
+static uint64_t pace_ms(uint64_t heartbeat_ms)
+{
+	return heartbeat_ms ? heartbeat_ms : MS_HOUR;
+}
+
+uint64_t exposure_idle_ms(uint64_t blocks, uint64_t heartbeat_ms)
+{
+	const uint64_t pace = pace_ms(heartbeat_ms);
+
+	return blocks > UINT64_MAX / pace ? UINT64_MAX : blocks * pace;
+}
+
+bool exposure_is_too_far(uint64_t blocks, uint64_t heartbeat_ms,
+			 uint64_t vote_ms)
+{
+	const uint64_t ms = exposure_idle_ms(blocks, heartbeat_ms);
+
+	return ms > vote_ms && ms - vote_ms > EXPOSURE_YEAR_MS;
+}
+
 /* An upgrade fails if its height is reached before the execution. The margin
- * covers a late extension of the vote, and a ballot from every account. Without
- * a heartbeat, a running deadline causes a block every hour. */
+ * covers a late extension of the vote, and a ballot from every account. */
 static uint64_t blocks_until_execution(const struct governance *g,
 				       struct vote_offsets dates)
 {
-	const uint64_t heartbeat_ms =
-		g->settings.network.value[NETWORK_CONSENSUS_HEARTBEAT_MS];
-	const uint64_t ms =
-		ms_until_end(g, dates) + technical(g, PARAM_TYPE_TIMELOCK_MS);
+	const uint64_t ms = ms_until_execution(g, dates);
 
-	return BLOCKS_PER_HEARTBEAT * (ms + ms / 4) /
-		       (heartbeat_ms ? heartbeat_ms : MS_HOUR) +
+	return BLOCKS_PER_HEARTBEAT * (ms + ms / 4) / pace_ms(heartbeat_of(g)) +
 	       BLOCKS_PER_BALLOT * (uint64_t)g->accounts.count + SPARE_BLOCKS;
 }
 
-static bool proposes(const struct entry *e, const struct exposure *x)
+static uint64_t since_submission(const struct proposal *p, uint64_t date_ms)
+{
+	return date_ms > p->submitted_ms ? date_ms - p->submitted_ms : 0;
+}
+
+/* A proposal whose height has passed, or is out of reach, must not keep members
+ * from proposing one that works. */
+static bool can_activate(const struct governance *g, const struct proposal *p,
+			 uint64_t target, uint64_t height)
+{
+	const struct vote_offsets dates = {since_submission(p, p->starts_ms),
+					   since_submission(p, p->ends_ms)};
+
+	return target > height &&
+	       (target - height <= blocks_until_execution(g, dates) ||
+		!exposure_is_too_far(target - height, heartbeat_of(g),
+				     ms_until_execution(g, dates)));
+}
+
+static bool proposes(const struct governance *g, const struct entry *e,
+		     const struct exposure *x, uint64_t height)
 {
 	struct action storage[ACTIONS_MAX];
 	struct action_list actions;
@@ -67,16 +114,18 @@ static bool proposes(const struct entry *e, const struct exposure *x)
 		return false;
 	if (x->needs_upgrade)
 		return actions.list->upgrade.version ==
-		       x->action.upgrade.version;
+			       x->action.upgrade.version &&
+		       can_activate(g, &e->p, actions.list->upgrade.height,
+				    height);
 	return governance_param_find_bytes(actions.list->parameter.key) ==
 	       PARAM_MEMBERS_PROTECTION;
 }
 
 static uint32_t find_proposal(const struct governance *g,
-			      const struct exposure *x)
+			      const struct exposure *x, uint64_t height)
 {
 	for (uint32_t i = 0; i < g->entry_count && i < EXPOSURE_RECENT; i++)
-		if (proposes(entry_of(g, g->entry_count - i), x))
+		if (proposes(g, entry_of(g, g->entry_count - i), x, height))
 			return g->entry_count - i;
 	return 0;
 }
@@ -111,7 +160,7 @@ struct exposure exposure_of(const struct governance *g, uint64_t height,
 			.parameter = {{KEY, sizeof(KEY) - 1}, 1}};
 	}
 	if (x.has_remedy)
-		x.proposal = find_proposal(g, &x);
+		x.proposal = find_proposal(g, &x, height);
 	return x;
 }
 

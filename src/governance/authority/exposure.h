@@ -31,6 +31,15 @@ struct vote_offsets {
 struct exposure exposure_of(const struct governance *g, uint64_t height,
 			    struct vote_offsets dates);
 
+/* The time in which an idle network makes `blocks`, at most UINT64_MAX. */
+uint64_t exposure_idle_ms(uint64_t blocks, uint64_t heartbeat_ms);
+
+/* Whether an idle network needs more than a year for `blocks`, beyond the
+ * `vote_ms` until a proposal's execution. */
+#define EXPOSURE_YEAR_MS (365 * MS_DAY)
+bool exposure_is_too_far(uint64_t blocks, uint64_t heartbeat_ms,
+			 uint64_t vote_ms);
+
 /* If the network is too old for a refused payload, give the error the hint that
  * leads to the upgrade. `text` may be NULL. */
 void exposure_advise(const struct governance *g, uint64_t height,

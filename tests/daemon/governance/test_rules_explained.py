@@ -175,7 +175,7 @@ def test_upgrade_mistakes(context):
     dry run. A height that is too near causes a warning, and explains the failure."""
     club = cooperative(context, params=["protocol=8", *NO_IDLE_BLOCKS])
     unsupported = club.node.status()["protocol"]["version"] + 1
-    later, far = (f"upgrade {n} {BUILD} 1000000" for n in (unsupported, unsupported + 9))
+    later, far = (f"upgrade {n} {BUILD} 5000" for n in (unsupported, unsupported + 9))
     for mode in [], ["--dry-run"]:
         refuses(club.node.cli, [
             ([*UPGRADE, later, "--yes", *mode], 1, "may be mistyped"),
@@ -193,7 +193,7 @@ def test_upgrade_mistakes(context):
     club.net.end_vote(1)
     club.net.wait_state(1, "execution-failed")
     club.expect_text(["proposal", "show", 1], "height was reached before the execution")
-    draft = club.run(*UPGRADE, f"upgrade 9 {BUILD} 1000000", "--draft")["proposal"]
+    draft = club.run(*UPGRADE, f"upgrade 9 {BUILD} 5000", "--draft")["proposal"]
     amend = ["proposal", "amend", str(draft), "--as", "ana", "--action", later]
     refuses(club.node.cli, [(amend, 1, "may be mistyped")])
     club.run(*amend, "--allow-unsupported")

@@ -12,6 +12,7 @@ from lib.assertions import expect
 from lib.evm import COIN
 from lib.inputs import save
 from lib.network import Network, wait_until
+from lib.remote import Member
 from lib.upgrade import nobody_is_accused, replace_program
 
 # The first run builds the old programs.
@@ -122,3 +123,12 @@ def test_a_stored_passphrase_file_opens_its_backup(context, encoding):
     net.cli(*verify, passphrase, expect=0)
     wrong = net.cli(*verify, save(context, "Zoë"))
     expect("another passphrase is accepted", wrong.code == 0, False)
+
+
+def test_the_upgrade_proposal_needs_an_upgraded_node(context):
+    """The new command line refuses `--action upgrade` on a node of the previous release."""
+    net = previous_network(context, validators=1)
+    net.build = context.build
+    words = ["proposal", "submit", "--as", "henry_dao", "--action", "upgrade"]
+    for done in net.nodes[0].cli(*words, expect=1), Member(net)(*words, expect=1):
+        assert "upgrade the node first" in done.data["error"]["message"]
