@@ -127,7 +127,7 @@ def decide_version(net, version):
 def test_rolling_upgrade(context):
     """During an open vote, four validators upgrade from the previous release to this build
     and then to its protocol version. Ballots are finalised throughout and none is lost,
-    all tallies agree, old receipts verify, and no alert fires."""
+    all tallies agree, old receipts verify, and only the alerts about that proposal fire."""
     old = release.programs(context, release.PREVIOUS)
     net = Network(old, os.path.join(context.folder, "net"), voters=PEOPLE,
                   params=PARAMS, clock=Clock(context))
@@ -161,6 +161,8 @@ def test_rolling_upgrade(context):
         net.build = context.build
         version = first.status()["protocol"]["version"]
         expect("long texts before", takes_long_texts(first), False)
+        monitoring.watch.permanent |= {(node.name, name) for node in net.nodes
+                                       for name in ("ControlProposed", "ControlPassed")}
         with voters.paused():
             height = decide_version(net, version)
         wait_until("the new version has begun", 120,
@@ -168,6 +170,8 @@ def test_rolling_upgrade(context):
         expect("long texts", takes_long_texts(first), True)
         voters.wait_acknowledged(10)
         monitoring.watch.quiet()
+        for node in net.nodes:
+            expect_logged(node.log, "alert ControlPassed")
 
     before = counted(net, number, voters)
     net.end_vote(number)
