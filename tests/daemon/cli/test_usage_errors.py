@@ -179,7 +179,7 @@ def test_usage_pipes(context):
         if run(context, *keys, "key", "export", "ann", "--yes",
                "--passphrase-file", place, stdin="one\n")[1] != seed:
             raise Failure(f"another seed from {place}")
-    piped(context, "name,stake,reputation\nann,5,1\n", *keys, "--data-dir",
+    piped(context, "name,stake,reputation\nann,5000,1\n", *keys, "--data-dir",
           data, "init", "--chain-id", "pipe", "--accounts", "FILE")
     with open(os.path.join(data, "genesis.json")) as file:
         piped(context, file.read(), "--data-dir", data + "2", "init",

@@ -82,7 +82,7 @@ def test_amounts_use_the_unit_of_the_token(context: Context) -> None:
         assert words in text_of(net, *local, *submit, bare, "--yes")
         assert node.rpc("proposal.get", proposal=1)["actions"][0]["words"] == words
         wait_proven(node)
-        assert "members.protection" not in [
+        assert "members.protection" in [
             row["name"] for row in node.rpc("params.list")["params"]]
         for place in local, remote:
             assert "members.protection" in text_of(net, *place, "params", "members")
