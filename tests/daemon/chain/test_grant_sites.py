@@ -29,7 +29,7 @@ def test_founders_get_the_same_sites(context):
         net.write_entries()
         genesis, later = f"{context.folder}/genesis.json", f"{context.folder}/later"
         made = net.cli("genesis", "make", net.entries, "--file", genesis, "--token", token.address,
-                       "--endpoint", chain.url, expect=0).data
+                       "--balances", "--endpoint", chain.url, expect=0).data
     for i, folder in enumerate(net.folders):
         net.init(i, genesis, made["short_hash"])
         assert sites_of(folder) == "[2001:db8::1], a.example, vote.b.example"
