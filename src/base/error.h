@@ -111,6 +111,13 @@
 	X(NO_ACCESS, 118, "not_a_member",                                      \
 	  "this site is for members only, and this key has no access",         \
 	  "use the current key of a member, or contact a registrar")           \
+	X(NOT_PROVEN, 119, "not_proven", "not proven",                         \
+	  "no check failed, but evidence is missing; do not rely on the data " \
+	  "until the proof is complete")                                       \
+	X(WITHHELD, 120, "withheld",                                           \
+	  "the transaction is finalised, but is withheld because it contains " \
+	  "a removed name",                                                    \
+	  "do not submit it again; its signer can still read it")              \
 	/* Peers. */                                                           \
 	X(PEER_MALFORMED, 200, "peer_malformed",                               \
 	  "a peer sent a malformed message",                                   \

@@ -400,7 +400,8 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	X(USAGE, 3, "Invalid arguments")                                       \
 	X(FORBIDDEN, 4, "Permission denied")                                   \
 	X(NOT_FOUND, 5, "The requested item was not found")                    \
-	X(CHECK_FAILED, 6, "A check failed, or the node is not ready")         \
+	X(CHECK_FAILED, 6,                                                     \
+	  "A check failed, a claim is not proven, or the node is not ready")   \
 	X(TIMEOUT, 7, "The operation timed out")
 
 enum cli_exit {
