@@ -58,6 +58,7 @@ libcli_a_SOURCES = \
 	src/cli/core/options.c src/cli/core/options.h \
 	src/cli/core/people.c src/cli/core/people.h \
 	src/cli/core/retry.c src/cli/core/retry.h \
+	src/cli/core/verdict.c src/cli/core/verdict.h \
 	src/cli/core/process.c src/cli/core/process.h \
 	src/cli/core/render.c src/cli/core/render.h \
 	src/cli/core/waiting_text.c src/cli/core/waiting_text.h \

@@ -11,6 +11,14 @@
 #define SIGNED_LATE                                                            \
 	"the ballot or delegation of %s was signed too late for the "          \
 	"certified voting period"
+#define OR_TRUST                                                               \
+	"; --trust-validators accepts the validators' certificate alone"
+#define NO_REMEDY  "no record of this vote can complete the proof" OR_TRUST
+#define SAVE_AGAIN "save the record again with this release" OR_TRUST
+#define OTHER_NODE                                                             \
+	"run `tally --save-record` against a node that applied the vote's "    \
+	"blocks, without a later state sync, and keeps vote "                  \
+	"signatures" OR_TRUST
 
 static uint64_t count(const json_t *tally, const char *name)
 {
@@ -48,36 +56,33 @@ static const char *text_gap(const json_t *tally)
 	return NULL;
 }
 
-enum err signature_report_require(struct cli *cli, const json_t *tally,
-				  struct err_text *text)
+bool signature_report_gap(struct proof_gap *gap, const json_t *tally)
 {
 	const uint64_t ballots =
 		count(tally, "ballots") - count(tally, "signed_ballots");
 	const uint64_t delegations = count(tally, "delegations") -
 				     count(tally, "signed_delegations");
 
-	if (!cli_flag(cli, "require-signatures"))
-		return ERR_OK;
 	if (late_votes(tally) > 0)
-		return err_set(text, ERR_CHECK_FAILED, SIGNED_LATE,
-			       show_some(late_votes(tally), "voter"));
+		return gap_certified(gap, NO_REMEDY, SIGNED_LATE,
+				     show_some(late_votes(tally), "voter"));
 	if (ballots || delegations)
-		return err_set(
-			text, ERR_CHECK_FAILED,
+		return gap_certified(
+			gap, OTHER_NODE,
 			"the vote record lacks the signatures of %s and %s",
 			show_some(ballots, "ballot"),
 			show_some(delegations, "delegated vote"));
 	if (text_gap(tally))
-		return err_set(text, ERR_CHECK_FAILED,
-			       "the text is not bound to the voters' "
-			       "signatures: %s",
-			       text_gap(tally));
-	if (json_is_true(binding(tally, "lacks_rules")))
-		return err_set(
-			text, ERR_CHECK_FAILED,
-			"the vote record omits some of the vote's rules; "
-			"save it again with this release");
-	return ERR_OK;
+		return gap_certified(
+			gap,
+			json_is_true(binding(tally, "id_verified"))
+				? NO_REMEDY
+				: SAVE_AGAIN,
+			"the text is not bound to the voters' signatures: %s",
+			text_gap(tally));
+	return json_is_true(binding(tally, "lacks_rules")) &&
+	       gap_certified(gap, SAVE_AGAIN,
+			     "the vote record omits some of the vote's rules");
 }
 
 static void warn_of_share(uint64_t good, uint64_t all, const char *claim)
@@ -163,12 +168,6 @@ void signature_report_show(const json_t *tally)
 			   : BALLOTS_SIGNED);
 	show_share(count(tally, "signed_delegations"),
 		   count(tally, "delegations"), DELEGATIONS_SIGNED);
-	if (count(tally, "signed_ballots") + late_votes(tally) <
-	    count(tally, "ballots"))
-		puts("note: a node has signatures only for the blocks that it "
-		     "applied with release 0.5.0 or later, and none from "
-		     "before "
-		     "a state sync");
 	if (!text_gap(tally))
 		show_bound_text(tally);
 	warn_of_binding(tally);

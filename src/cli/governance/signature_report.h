@@ -3,10 +3,11 @@
 #define BCAI_CLI_GOVERNANCE_SIGNATURE_REPORT_H
 
 #include "cli/core/render.h"
+#include "cli/core/verdict.h"
 
-/* With --require-signatures, whatever gives a warning is ERR_CHECK_FAILED. */
-enum err signature_report_require(struct cli *cli, const json_t *tally,
-				  struct err_text *text) MUST_USE;
+/* Sets *gap to the cause of the report's first warning. Returns false, and
+ * leaves *gap unchanged, if there is no warning. */
+bool signature_report_gap(struct proof_gap *gap, const json_t *tally);
 void signature_report_show(const json_t *tally);
 /* Prints only the warnings of the report. It reads the fields "signatures" and
  * "binding". */

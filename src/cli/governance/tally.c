@@ -858,7 +858,7 @@ static void move_last(json_t *o, const char *name)
 		json_put(o, name, value);
 }
 
-/* Nothing is saved unless the record is valid. */
+/* A record that is not proven is saved, but an invalid record is not. */
 static int recount(struct cli *cli, const json_t *file, uint64_t number,
 		   const struct hash *genesis)
 {
@@ -866,6 +866,7 @@ static int recount(struct cli *cli, const json_t *file, uint64_t number,
 	const char *copy = cli_option(cli, "save-record");
 	struct hidden_record *hidden = hidden_record_new(cli);
 	struct epoch_proofs epochs = {NULL, 0};
+	struct proof_gap gap = {0};
 	struct err_text text = {""};
 	json_t *tally = NULL;
 	enum err e = ERR_OK;
@@ -878,7 +879,7 @@ static int recount(struct cli *cli, const json_t *file, uint64_t number,
 			&(struct recount_subject){genesis, number, NULL},
 			&text);
 	if (!e)
-		e = signature_report_require(cli, tally, &text);
+		signature_report_gap(&gap, tally);
 	if (!e && copy)
 		e = save_record(tally, file, copy, &text);
 	if (!e && archive)
@@ -894,7 +895,7 @@ static int recount(struct cli *cli, const json_t *file, uint64_t number,
 	amounts_use_token(json_object_get(tally, "token"));
 	epochs_free(&epochs);
 	if (!e)
-		return cli_emit(cli, tally, show_recount);
+		return verdict_emit(cli, tally, show_recount, &gap);
 	json_decref(tally);
 	return cli_fail_code(cli, e, text.text);
 }
@@ -970,14 +971,13 @@ static int cmd_TALLY(struct cli *cli)
 		return recount_file(cli, path);
 	if (cli_option(cli, "save-record"))
 		return recount_download(cli);
-	if (cli_option(cli, "belenios"))
+	if (cli_option(cli, "belenios") ||
+	    cli_flag(cli, "require-signatures") ||
+	    cli_flag(cli, "trust-validators"))
 		return cli_fail_code(
 			cli, ERR_USAGE,
-			"--belenios needs --record or --save-record");
-	if (cli_flag(cli, "require-signatures"))
-		return cli_fail_code(
-			cli, ERR_USAGE,
-			"--require-signatures needs --record or --save-record");
+			"each of --belenios, --require-signatures and "
+			"--trust-validators needs --record or --save-record");
 	return cli_show_numbered(cli, "tally.get", "proposal", show_tally);
 }
 
@@ -991,9 +991,8 @@ static const struct cli_option TALLY_OPTIONS[] = {
 	{"save-record", "FILE", false,
 	 "Download the record of an ended vote, verify and recount it, and "
 	 "save it for --record"},
-	{"require-signatures", NULL, false,
-	 "Exit with 6 if the record lacks the signature of a ballot or "
-	 "delegation, or anything else that gives a warning"},
+	OPTION_TRUST_VALIDATORS,
+	OPTION_REQUIRE_SIGNATURES,
 	{"voter", "KEY", false,
 	 "With --save-record, identify this voter for \"receipt verify\"; "
 	 "needed above 50,000 ballots, or for a token holder's replaced key"},
@@ -1037,6 +1036,7 @@ static const struct cli_field TALLY_OUTPUT[] = {
 	OUT("certified.most_proxies", COUNT),
 	OUT("certified.voting_start_ms", TIME),
 	OUT("certified.voting_end_ms", TIME),
+	OUT("error.code", ID),
 	OUT_END,
 };
 
@@ -1052,7 +1052,9 @@ const struct cli_command COMMAND_TALLY = {
 		   "among \"for\" and \"against\". With --record the command "
 		   "works offline and exits with 6 if the record does not "
 		   "match the certified totals and outcome, the voters' "
-		   "signatures, or the text that they signed. For a sealed or "
+		   "signatures, or the text that they signed. It also exits "
+		   "with 6, as \"not proven\", if the record lacks any of "
+		   "them. For a sealed or "
 		   "secret vote it "
 		   "also verifies the key generation, the ballots' proofs, any "
 		   "shuffles, the decryption and the tie order.",

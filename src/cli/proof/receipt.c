@@ -159,9 +159,6 @@ static enum err put_content(struct cli *cli, json_t *o, struct arena *arena,
 {
 	struct tx tx;
 
-	if (cli_flag(cli, "require-signatures") && !cli_option(cli, "record"))
-		return err_set(text, ERR_USAGE,
-			       "--require-signatures needs --record");
 	if (codec_tx_decode(&tx, arena, genesis, raw, text))
 		return cli_option(cli, "id") || cli_option(cli, "record")
 			       ? ERR_CHECK_FAILED
@@ -241,12 +238,25 @@ static void show_facts(struct cli *cli, const json_t *o)
 
 static int emit_facts(struct cli *cli, json_t *o)
 {
-	const bool has_failed = receipt_record_has_failed(
-		o, cli_takes(cli, "require-signatures") &&
-			   cli_flag(cli, "require-signatures"));
-	const int code = cli_emit(cli, o, show_facts);
+	struct proof_gap gap = {0};
 
-	return !code && has_failed ? CLI_EXIT_CHECK_FAILED : code;
+	if (receipt_record_has_failed(o)) {
+		json_put(o, "proven", json_false());
+
+		const int failed = cli_emit(cli, o, show_facts);
+
+		return failed ? failed : CLI_EXIT_CHECK_FAILED;
+	}
+	/* A proven status implies that the ballot was accepted. */
+	if (!receipt_record_gap(&gap, o) && !json_object_get(o, "ballots") &&
+	    json_is_null(json_object_get(o, "result")))
+		gap_certified(
+			&gap,
+			"fetch the receipt again with `receipt get` after "
+			"the next checkpoint",
+			"the receipt does not show whether the "
+			"transaction succeeded");
+	return verdict_emit(cli, o, show_facts, &gap);
 }
 
 /* A receipt's file names its transaction in the clear: it must be the one that
@@ -366,9 +376,8 @@ static const struct cli_option VERIFY_OPTIONS[] = {
 	{"record", "FILE", false,
 	 "Verify this vote record, and report whether each ballot on its "
 	 "proposal was counted, replaced by a later ballot or not counted"},
-	{"require-signatures", NULL, false,
-	 "With --record, exit with 6 if the record lacks the signature of a "
-	 "ballot or delegation, or does not prove its text or a replacement"},
+	OPTION_TRUST_VALIDATORS,
+	OPTION_REQUIRE_SIGNATURES,
 	{"epochs", "FILE", false,
 	 "Take the proofs of validator set changes from this later receipt"},
 	{"id", "ID", true,
@@ -407,6 +416,7 @@ static const struct cli_field RECEIPT_VERIFY_OUTPUT[] = {
 	OUT("binding.changed_keys.index", ID),
 	OUT("record_height", HEIGHT),
 	OUT("node_report", TEXT),
+	OUT("error.code", ID),
 	OUT_END,
 };
 

@@ -56,8 +56,6 @@ enum err receipt_record_compare(struct cli *cli, json_t *o,
 	if (!e)
 		e = recount_record(&tally, &hidden->bulletin, file, &epochs,
 				   &subject, text);
-	if (!e)
-		e = signature_report_require(cli, tally, text);
 	if (!e) {
 		json_object_set(o, "record_height",
 				json_object_get(tally, "checkpoint_height"));
@@ -144,16 +142,43 @@ static bool is_good(const json_t *row)
 	return has_status(row, "counted") || has_status(row, "replaced");
 }
 
-bool receipt_record_has_failed(const json_t *o, bool needs_proof)
+static const json_t *find_status(const json_t *o, const char *status)
 {
 	const json_t *rows = json_object_get(o, "ballots");
 
 	for (size_t i = 0; i < json_array_size(rows); i++)
-		if (!is_good(json_array_get(rows, i)) ||
-		    (needs_proof &&
-		     json_get_flag(json_array_get(rows, i), "unproven")))
-			return true;
-	return false;
+		if (has_status(json_array_get(rows, i), status))
+			return json_array_get(rows, i);
+	return NULL;
+}
+
+bool receipt_record_has_failed(const json_t *o)
+{
+	return find_status(o, "not-counted") != NULL;
+}
+
+bool receipt_record_gap(struct proof_gap *gap, const json_t *o)
+{
+	const json_t *rows = json_object_get(o, "ballots");
+	const json_t *unknown = find_status(o, "unknown");
+
+	if (unknown) {
+		*gap = (struct proof_gap){0};
+		(void)err_set(&gap->why, ERR_NOT_PROVEN, "%s",
+			      json_get_text(unknown, "explanation"));
+		return true;
+	}
+	for (size_t i = 0; i < json_array_size(rows); i++)
+		if (json_get_flag(json_array_get(rows, i), "unproven"))
+			return gap_certified(
+				gap,
+				"ask the voter whether they voted again; "
+				"--trust-validators accepts the validators' "
+				"certificate alone",
+				"%s",
+				json_get_text(json_array_get(rows, i),
+					      "explanation"));
+	return json_object_get(o, "signatures") && signature_report_gap(gap, o);
 }
 
 void receipt_record_show(const json_t *o)

@@ -4,7 +4,7 @@
 #define BCAI_CLI_PROOF_RECEIPT_RECORD_H
 
 #include "admin/proven/ballot_status.h"
-#include "cli/core/cli.h"
+#include "cli/core/verdict.h"
 
 /* Verify the record, and add `ballots` to the command's result `o`. */
 MUST_USE enum err receipt_record_compare(struct cli *cli, json_t *o,
@@ -15,9 +15,11 @@ MUST_USE enum err receipt_record_compare(struct cli *cli, json_t *o,
 void receipt_node_compare(struct cli *cli, json_t *o,
 			  const struct receipt_facts *facts,
 			  const struct hash *genesis);
-/* Whether a ballot in `o` was neither counted nor replaced. With `needs_proof`,
- * an unproven replacement fails too. */
-bool receipt_record_has_failed(const json_t *o, bool needs_proof);
+/* Whether a ballot in `o` is proven not to count. */
+bool receipt_record_has_failed(const json_t *o);
+/* Sets *gap and returns true if a status in `o`, or its record, is not proven.
+ */
+bool receipt_record_gap(struct proof_gap *gap, const json_t *o);
 void receipt_record_show(const json_t *o);
 
 #endif
