@@ -57,6 +57,7 @@ libnode_a_SOURCES = \
 	src/node/mempool/batchpool.c src/node/mempool/batchpool.h \
 	src/node/mempool/forward.c src/node/mempool/forward.h \
 	src/node/mempool/own_txs.c src/node/mempool/own_txs.h \
+	src/node/mempool/overload.c src/node/mempool/overload.h \
 	src/node/mempool/quota.c src/node/mempool/quota.h \
 	src/node/mempool/tx_relay.c src/node/mempool/tx_relay.h \
 	src/node/mempool/seal.c src/node/mempool/seal.h \

@@ -197,8 +197,8 @@ void workers_run_short(struct workers *w)
 
 bool workers_submit(struct workers *w, struct job *job)
 {
-	if (w->stopping ||
-	    (w->bytes + job->bytes > w->bytes_max && w->bytes > 0))
+	if (w->stopping || (w->bytes + job->bytes > w->bytes_max &&
+			    w->bytes > 0 && !job->ignores_bound))
 		return false;
 	if (is_short(w, job)) {
 		w->bytes += job->bytes;

@@ -20,9 +20,10 @@ struct job {
 	void (*run)(struct job *job);  /* in a worker */
 	void (*done)(struct job *job); /* on the loop; frees the job */
 	size_t bytes;		       /* counted against the bound */
-	unsigned signatures;	       /* if that is all its work; or 0 */
-	uint64_t queued_us;	       /* set by the pool; monotonic */
-	struct job *next;	       /* the pool's */
+	bool ignores_bound;  /* its submitter has a bound of its own */
+	unsigned signatures; /* if that is all its work; or 0 */
+	uint64_t queued_us;  /* set by the pool; monotonic */
+	struct job *next;    /* the pool's */
 };
 
 struct workers;

@@ -483,6 +483,7 @@ UNIT_NODE = \
 	tests/unit/node/test_payload.c \
 	tests/unit/node/test_peer_rotation.c \
 	tests/unit/node/test_pools.c \
+	tests/unit/node/test_overload.c \
 	tests/unit/node/test_quota.c \
 	tests/unit/node/test_receive.c \
 	tests/unit/node/test_recovery_decision.c \
@@ -491,7 +492,6 @@ UNIT_NODE = \
 	tests/unit/node/test_sync.c \
 	tests/unit/node/test_timing.c \
 	tests/unit/node/test_trustee_task.c \
-	tests/unit/node/test_txpool.c \
 	tests/unit/node/test_urgency.c \
 	tests/unit/node/test_writeahead.c
 UNIT_SUITES += $(UNIT_NODE:.c=)
@@ -507,6 +507,10 @@ tests_unit_node_test_missing_checkpoints_LDADD = $(tests_unit_node_suites_LDADD)
 
 UNIT_STANDALONE += tests/unit/node/test_own_txs
 tests_unit_node_test_own_txs_LDADD = $(tests_unit_node_suites_LDADD)
+
+UNIT_STANDALONE += tests/unit/node/test_txpool
+tests_unit_node_test_txpool_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_mono_ms
+tests_unit_node_test_txpool_LDADD = $(tests_unit_node_suites_LDADD)
 
 UNIT_STANDALONE += tests/unit/node/test_restart
 tests_unit_node_test_restart_LDADD = $(tests_unit_node_suites_LDADD)

@@ -122,6 +122,8 @@ struct sender {
 	const char *sockets[NETWORK_NODES_MAX];
 	uint32_t client_count, open_count;
 	uint64_t redial_us, lost_us; /* when to dial, and when the last went */
+	uint64_t paused_us;	     /* the end of a pause after `busy` */
+	uint64_t final_us;	     /* the last finalisation, or 0 */
 	uint32_t next;		     /* first item never sent */
 	uint32_t flying;	     /* sent and unanswered */
 	struct retry *retries;	     /* a ring, in order of time */
@@ -173,6 +175,8 @@ static uint64_t send_due(struct sender *s, uint64_t now)
 
 	if (s->open_count == 0)
 		return REDIAL_MS * 1000;
+	if (now < s->paused_us)
+		return s->paused_us - now;
 	while (s->retry_count > 0 && s->flying < run->in_flight) {
 		struct retry *r = &s->retries[s->retry_head];
 
@@ -241,6 +245,9 @@ static void finish(struct sender *s, struct bulk_item *item, uint64_t now,
 		return;
 	}
 	s->flying--;
+	/* An overloaded network that makes progress gets to every item. */
+	if (now < s->paused_us && now < s->final_us + s->run->timeout_ms * 1000)
+		item->tries = 0;
 	if (state == BULK_REFUSED && worth_another_try(item->code) &&
 	    item->tries < TRIES_MAX) {
 		try_again(s, item, now);
@@ -250,6 +257,7 @@ static void finish(struct sender *s, struct bulk_item *item, uint64_t now,
 	item->done_us = now;
 	if (state == BULK_FINAL) {
 		s->run->final++;
+		s->final_us = now;
 	} else if (item->may_be_held) {
 		item->state = BULK_UNKNOWN;
 		item->code = ERR_TIMEOUT;
@@ -257,6 +265,18 @@ static void finish(struct sender *s, struct bulk_item *item, uint64_t now,
 	} else {
 		s->run->refused++;
 	}
+}
+
+/* Further items would only add to the load of a busy node. */
+static void pause_if_busy(struct sender *s, const json_t *error, uint64_t now)
+{
+	const json_int_t code =
+		json_integer_value(json_object_get(error, "code"));
+	const uint64_t pause_ms = json_get_number(
+		json_object_get(error, "data"), "retry_after_ms");
+
+	if (code == ERR_BUSY && now >= s->paused_us)
+		s->paused_us = now + pause_ms * 1000;
 }
 
 /* An answer that is not in our server's usual words. */
@@ -276,6 +296,7 @@ static void take_slowly(struct sender *s, struct bytes line, uint64_t now)
 			"code"));
 		item->proposal = (uint32_t)json_get_number(result, "proposal");
 		item->height = json_get_number(result, "height");
+		pause_if_busy(s, json_object_get(o, "error"), now);
 		finish(s, item, now, result ? BULK_FINAL : BULK_REFUSED);
 	}
 	json_decref(o);

@@ -1,9 +1,11 @@
 #include "cli/signing/submission.h"
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/hex.h"
 #include "cli/core/interrupt.h"
 #include "cli/core/render.h"
+#include "cli/core/retry.h"
 #include "cli/signing/nonce.h"
 #include "proto/codec_tx.h"
 
@@ -167,7 +169,7 @@ static void identify(struct submission *s, const struct hash *genesis)
 	arena_fini(&arena);
 }
 
-static enum err call_node(struct cli *cli, struct submission *s,
+static enum err call_once(struct cli *cli, struct submission *s,
 			  json_t **result)
 {
 	json_t *params = json_object();
@@ -191,6 +193,24 @@ static enum err call_node(struct cli *cli, struct submission *s,
 	json_decref(*result);
 	*result = NULL;
 	return s->error.code;
+}
+
+/* A busy node has not kept the transaction, so the same bytes are sent again.
+ * Each attempt has the full timeout, because a short wait would turn a certain
+ * refusal into an unknown outcome. With --node, remote/retry.c does this. */
+static enum err call_node(struct cli *cli, struct submission *s,
+			  json_t **result)
+{
+	const uint64_t until_ms = clock_mono_ms() + cli->timeout_ms;
+	enum err e = call_once(cli, s, result);
+
+	if (e != ERR_BUSY || cli->remote)
+		return e;
+	if (clock_mono_ms() + s->error.retry_after_ms <= until_ms)
+		cli_note(cli, "%s; retrying", s->error.message);
+	while (e && retry_pause_as_requested(RETRY_BUSY, &s->error, until_ms))
+		e = call_once(cli, s, result);
+	return e;
 }
 
 static void succeed(const struct cli *cli, const struct submission *s,
@@ -294,6 +314,16 @@ static void explain_limit(const struct cli *cli, struct submission *s)
 		error->retry_after_ms = 0;
 }
 
+static void explain_busy(const struct cli *cli, struct admin_error *error)
+{
+	snprintf(error->hint, sizeof(error->hint),
+		 "the transaction was not accepted; repeat the command with a "
+		 "longer --timeout, or use another node");
+	/* People would be shown the delay instead of the hint. */
+	if (!prints_json(cli))
+		error->retry_after_ms = 0;
+}
+
 void submission_explain_missing(struct admin_error *error)
 {
 	if (error->code != ERR_NOT_FOUND)
@@ -321,6 +351,8 @@ int submission_fail(struct cli *cli, struct submission *s)
 		return nonce_fail_used(cli, &s->genesis, s->raw, error);
 	if (error->code == ERR_RATE_LIMITED)
 		explain_limit(cli, s);
+	if (error->code == ERR_BUSY)
+		explain_busy(cli, error);
 	/* The node checks the expiry before the nonce. */
 	if (error->code == ERR_EXPIRED &&
 	    (cli->command == CLI_TX_SUBMIT || cli_takes(cli, "nonce")))

@@ -10,6 +10,14 @@
 #include "node/mempool/forward.h"
 #include "node/sync/sync.h"
 
+static bool is_from_validator(void *context, const struct tx *tx)
+{
+	const struct node *n = context;
+
+	return public_key_equal(tx_payer(tx), secret_key_public(n->key)) ||
+	       electorate_find(&n->voters, tx_payer(tx)) >= 0;
+}
+
 static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 {
 	struct node *n = context;
@@ -20,7 +28,7 @@ static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 		return ERR_SHUTTING_DOWN;
 	if (store_writer_error(n->writer, NULL) != ERR_OK)
 		return store_writer_error(n->writer, text);
-	if (drive_is_full(n))
+	if (drive_is_full(n) && !is_from_validator(n, tx))
 		return err_set(text, ERR_BUSY,
 			       "too many writes are waiting for the disk");
 	e = ledger_admit(n->ledger, NULL, tx, clock_wall_ms(), text);
@@ -111,6 +119,7 @@ static uint64_t durable_height(void *context)
 
 const struct txpool_rules ADMISSION_RULES = {
 	.admit = admit,
+	.is_from_validator = is_from_validator,
 	.limit_of = limit_of,
 	.budget_left = budget_left,
 	.height_to_await = height_to_await,

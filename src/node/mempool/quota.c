@@ -105,6 +105,13 @@ void quota_end(struct quotas *q, const struct public_key *account,
 	DL_APPEND(q->idle, a);
 }
 
+uint32_t quota_pooled(const struct quotas *q, const struct public_key *account)
+{
+	const struct quota_account *a = find(q, account);
+
+	return a ? a->pooled : 0;
+}
+
 void quotas_sweep(struct quotas *q, uint64_t now_ms)
 {
 	while (q->idle && q->idle->idle_ms + IDLE_MS <= now_ms) {

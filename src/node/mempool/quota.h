@@ -36,6 +36,8 @@ enum err quota_take(struct quotas *q, const struct public_key *account,
  * account's doing: its signature was bad. */
 void quota_end(struct quotas *q, const struct public_key *account,
 	       uint32_t cost, uint64_t now_ms, bool counts);
+/* The number of the account's transactions that were taken and not ended. */
+uint32_t quota_pooled(const struct quotas *q, const struct public_key *account);
 /* Forget who is idle; once a second. */
 void quotas_sweep(struct quotas *q, uint64_t now_ms);
 size_t quotas_count(const struct quotas *q);

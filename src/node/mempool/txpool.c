@@ -8,6 +8,7 @@
 #include "governance/accounts/budget.h"
 #include "ledger/batch.h"
 #include "node/mempool/allowance.h"
+#include "node/mempool/overload.h"
 #include "node/mempool/quota.h"
 #include "proto/codec_tx.h"
 
@@ -20,6 +21,11 @@
 
 #define BUSY_RETRY_MS 250u
 #define SLOT_RETRY_MS 1000u
+#define SHED_RETRY_MS 1000u
+
+/* This fraction of the pool's bytes is only for accounts that have nothing
+ * pending. */
+#define RESERVE_DIVISOR 8u
 
 /* Long descriptions pass a node one by one, so that each meets a state that has
  * counted those before it; and beyond a few only with pauses, so that ballots
@@ -44,6 +50,14 @@
 #define DEFERRED_SLICE_US 1000u
 
 enum pooled_state { POOLED_CHECKING, POOLED_READY, POOLED_SENT };
+
+/* During an overload, the first queue is sealed or forwarded before the other.
+ * The transactions of an account keep their order either way. */
+enum ready_queue {
+	QUEUE_FIRST, /* a validator's, or its account had nothing pending */
+	QUEUE_FURTHER,
+	READY_QUEUES,
+};
 
 struct waiter {
 	uint64_t ticket;
@@ -80,6 +94,8 @@ struct pooled {
 	struct tx_way way;
 	uint64_t batch; /* it was popped into; 0: none yet */
 	bool accepting; /* in that list */
+	enum ready_queue queue;
+	uint64_t turn; /* its position among those of both queues */
 	bool is_long;
 	bool is_repeatable;	/* see AUTOMATIC_DIVISOR */
 	uint32_t verifications; /* tx_verification_cost */
@@ -108,12 +124,15 @@ struct txpool {
 	struct arena arena;
 	struct pooled *by_id;
 	struct pooled *by_slot;
-	struct pooled *ready, *sent;
+	struct pooled *ready[READY_QUEUES], *sent;
+	uint64_t turns;
 	struct pooled *accepting; /* somebody waits for just that */
 	uint64_t kept;		  /* batches up to this are durable */
 	size_t ready_count, ready_bytes, bytes;
 	struct pooled **expiring; /* a heap, the first to expire on top */
 	size_t expiring_room;
+	size_t queue_bytes[READY_QUEUES]; /* encoded sizes, in any state */
+	struct overload overload;
 	struct quotas quotas;
 	struct allowances allowances;
 	struct deferred *deferred; /* ascending by height */
@@ -344,7 +363,7 @@ static void take_out(struct txpool *pool, struct pooled *p)
 	case POOLED_CHECKING:
 		break;
 	case POOLED_READY:
-		DL_DELETE(pool->ready, p);
+		DL_DELETE(pool->ready[p->queue], p);
 		pool->ready_count--;
 		pool->ready_bytes -= p->tx.raw.size;
 		break;
@@ -393,6 +412,10 @@ static void finish(struct txpool *pool, struct pooled *p,
 	expiry_remove(pool, p);
 	HASH_DEL(pool->by_id, p);
 	pool->bytes -= cost_of(p);
+	pool->queue_bytes[p->queue] -= p->tx.raw.size;
+	if (outcome->height > 0)
+		overload_note_finalised(&pool->overload, p->tx.raw.size,
+					now_ms);
 	quota_end(&pool->quotas, &p->slot.account, p->verifications, now_ms,
 		  outcome->refused != ERR_BAD_SIGNATURE);
 	free(p->way.refusals);
@@ -516,7 +539,8 @@ static void queue(struct txpool *pool, struct pooled *p, uint64_t now_ms)
 {
 	p->state = POOLED_READY;
 	p->since_ms = now_ms;
-	DL_APPEND(pool->ready, p);
+	p->turn = pool->turns++;
+	DL_APPEND(pool->ready[p->queue], p);
 	pool->ready_count++;
 	pool->ready_bytes += p->tx.raw.size;
 }
@@ -654,7 +678,7 @@ bool txpool_flush(struct txpool *pool)
 	return has_more;
 }
 
-static void queue_check(struct txpool *pool, struct pooled *p)
+static void queue_check(struct txpool *pool, struct pooled *p, bool is_exempt)
 {
 	struct check_job *c = pool->filling;
 
@@ -666,6 +690,7 @@ static void queue_check(struct txpool *pool, struct pooled *p)
 		pool->filling = c;
 	}
 	c->items[c->count++] = p;
+	c->job.ignores_bound |= is_exempt;
 	c->job.signatures += p->verifications;
 	if (c->job.signatures >= CHECK_GROUP)
 		start_checks(pool);
@@ -736,7 +761,8 @@ static struct slot slot_of(const struct tx *tx)
 	return slot;
 }
 
-static struct pooled *add(struct txpool *pool, const struct tx *tx)
+static struct pooled *add(struct txpool *pool, const struct tx *tx,
+			  enum ready_queue queue)
 {
 	struct pooled *p = mem_alloc(sizeof(*p) + tx->raw.size);
 
@@ -754,18 +780,65 @@ static struct pooled *add(struct txpool *pool, const struct tx *tx)
 	expiry_add(pool, p);
 	HASH_ADD(hh, pool->by_id, tx.id, sizeof(p->tx.id), p);
 	pool->bytes += cost_of(p);
+	p->queue = queue;
+	pool->queue_bytes[queue] += tx->raw.size;
 	return p;
 }
 
-static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
-		 uint64_t ticket)
+/* The precedence of a transaction during an overload. SPEC costs 2.5. */
+enum rank { RANK_VALIDATOR, RANK_FIRST, RANK_FURTHER };
+
+static enum rank rank_of(const struct txpool *pool, const struct tx *tx)
 {
-	struct pooled *p = add(pool, tx);
+	const struct slot slot = slot_of(tx);
+
+	if (pool->config.rules->is_from_validator(pool->config.context, tx))
+		return RANK_VALIDATOR;
+	return quota_pooled(&pool->quotas, &slot.account) == 0 ? RANK_FIRST
+							       : RANK_FURTHER;
+}
+
+/* The quota bounds the transactions of validators. Without a ticket, the
+ * transaction was accepted earlier, and no client would repeat it. */
+static enum err admit_load(struct txpool *pool, const struct tx *tx,
+			   enum rank rank, uint64_t ticket,
+			   struct txpool_outcome *refusal,
+			   struct err_text *text)
+{
+	const size_t max = pool->config.bytes_max;
+	const size_t reserve = rank == RANK_FIRST ? 0 : max / RESERVE_DIVISOR;
+	const struct backlog_size backlog = {
+		.bytes = pool->queue_bytes[QUEUE_FIRST] +
+			 pool->queue_bytes[QUEUE_FURTHER],
+		.first_bytes = pool->queue_bytes[QUEUE_FIRST],
+		.oldest_ms = txpool_oldest_ms(pool),
+	};
+	const bool is_in_time = overload_admits(
+		&pool->overload, &backlog, rank == RANK_FIRST, clock_mono_ms());
+
+	if (rank == RANK_VALIDATOR)
+		return ERR_OK;
+	if (pool->bytes + tx->raw.size > max - reserve)
+		return err_set(text, ERR_BUSY, "the mempool is full");
+	if (is_in_time || ticket == 0)
+		return ERR_OK;
+	refusal->retry_after_ms = SHED_RETRY_MS;
+	return err_set(text, ERR_BUSY,
+		       "%zu transactions are waiting, so another could not be "
+		       "finalised in time",
+		       txpool_count(pool));
+}
+
+static void keep(struct txpool *pool, const struct tx *tx, enum rank rank,
+		 bool until_final, uint64_t ticket)
+{
+	struct pooled *p = add(
+		pool, tx, rank == RANK_FURTHER ? QUEUE_FURTHER : QUEUE_FIRST);
 
 	p->is_long = payload_is_long(&tx->payload);
 	p->limit = pool->config.rules->limit_of(pool->config.context, tx);
 	add_waiter(pool, p, until_final, ticket);
-	queue_check(pool, p);
+	queue_check(pool, p, rank == RANK_VALIDATOR);
 }
 
 /* The step before the signature. */
@@ -820,8 +893,11 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 		refuse_used(pool, ticket, &tx.id, tx.nonce, e, &text, ERR_BUSY);
 		return;
 	}
-	if (e == ERR_OK && pool->bytes + raw.size > pool->config.bytes_max)
-		e = ERR_BUSY;
+
+	const enum rank rank = rank_of(pool, &tx);
+
+	if (e == ERR_OK)
+		e = admit_load(pool, &tx, rank, ticket, &refusal, &text);
 	if (e == ERR_OK)
 		e = admit_rates(pool, &tx, source, &refusal, &text);
 	if (e != ERR_OK) {
@@ -834,7 +910,7 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 		send_refusal(pool, ticket, &refusal);
 		return;
 	}
-	keep(pool, &tx, until_final, ticket);
+	keep(pool, &tx, rank, until_final, ticket);
 }
 
 size_t txpool_ready_count(const struct txpool *pool)
@@ -847,14 +923,34 @@ size_t txpool_ready_bytes(const struct txpool *pool)
 	return pool->ready_bytes;
 }
 
+static struct pooled *oldest_ready(const struct txpool *pool)
+{
+	struct pooled *first = pool->ready[QUEUE_FIRST];
+	struct pooled *further = pool->ready[QUEUE_FURTHER];
+
+	return !first || (further && further->turn < first->turn) ? further
+								  : first;
+}
+
+static struct pooled *next_ready(const struct txpool *pool)
+{
+	if (pool->overload.is_active && pool->ready[QUEUE_FIRST])
+		return pool->ready[QUEUE_FIRST];
+	return oldest_ready(pool);
+}
+
 uint64_t txpool_ready_since_ms(const struct txpool *pool)
 {
-	return pool->ready ? pool->ready->since_ms : 0;
+	const struct pooled *p = oldest_ready(pool);
+
+	return p ? p->since_ms : 0;
 }
 
 const struct tx *txpool_peek(const struct txpool *pool)
 {
-	return pool->ready ? &pool->ready->tx : NULL;
+	const struct pooled *p = next_ready(pool);
+
+	return p ? &p->tx : NULL;
 }
 
 static void now_sent(struct txpool *pool, struct pooled *p, uint64_t batch,
@@ -870,8 +966,10 @@ static void now_sent(struct txpool *pool, struct pooled *p, uint64_t batch,
 
 void txpool_pop(struct txpool *pool, uint64_t batch, uint64_t now_ms)
 {
-	assert(pool->ready);
-	now_sent(pool, pool->ready, batch, now_ms);
+	struct pooled *p = next_ready(pool);
+
+	assert(p);
+	now_sent(pool, p, batch, now_ms);
 }
 
 /* The ledger's rules are not checked, because the batch goes into a block
@@ -895,7 +993,7 @@ static void restore_tx(struct txpool *pool, struct bytes raw, uint64_t batch)
 	    quota_take(&pool->quotas, &slot.account, 1, now_ms,
 		       &refusal.retry_after_ms, NULL) != ERR_OK)
 		return;
-	p = add(pool, &tx);
+	p = add(pool, &tx, QUEUE_FURTHER);
 	now_ready(pool, p, now_ms);
 	now_sent(pool, p, batch, now_ms);
 }

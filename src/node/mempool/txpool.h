@@ -1,10 +1,11 @@
 /* Transactions this node took in and has not seen final yet.
  *
  * A transaction is admitted in this order: size and encoding, known already,
- * the ledger's rules (expiry, account, nonce, governance), rates, and last its
- * signature, in a worker. Then it is ready to be sealed into a batch, or, on
- * an observer, to be forwarded. It stays here until a final block has decided
- * it, so that whoever waits gets an answer and a lost forward is repeated.
+ * the ledger's rules (expiry, account, nonce, governance), load (overload.h),
+ * rates, and last its signature, in a worker. Then it is ready to be sealed
+ * into a batch, or, on an observer, to be forwarded. It stays here until a
+ * final block has decided it, so that whoever waits gets an answer and a lost
+ * forward is repeated.
  *
  * Bounded by bytes; by QUOTA_POOLED an account; and of those signed well there
  * is one an account and nonce, for only one of them can take effect. After the
@@ -78,6 +79,9 @@ struct txpool_rules {
 	/* All checks but the signature, against the latest state. */
 	enum err (*admit)(void *context, const struct tx *tx,
 			  struct err_text *text);
+	/* Whether it names this node's key or a validator's as its payer. Such
+	 * a transaction is never refused because of load. */
+	bool (*is_from_validator)(void *context, const struct tx *tx);
 	/* Called only for a transaction that `admit` has accepted. */
 	enum txpool_limit (*limit_of)(void *context, const struct tx *tx);
 	/* The unused part of the byte budget of such a transaction's signer. */
@@ -135,7 +139,7 @@ size_t txpool_ready_count(const struct txpool *pool);
 size_t txpool_ready_bytes(const struct txpool *pool);
 /* When the oldest of them became ready; 0 when there is none. */
 uint64_t txpool_ready_since_ms(const struct txpool *pool);
-/* Lend the oldest ready one, in the shape batch_add takes (id, signature and
+/* Lend the next ready one, in the shape batch_add takes (id, signature and
  * raw only); NULL when there is none. */
 const struct tx *txpool_peek(const struct txpool *pool);
 /* It was sealed into that batch of this node, or forwarded (`batch` is 0). */

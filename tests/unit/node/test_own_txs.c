@@ -118,8 +118,16 @@ static uint64_t height_zero(void *context)
 	return 0;
 }
 
+static bool is_from_validator(void *context, const struct tx *tx)
+{
+	(void)context;
+	(void)tx;
+	return true;
+}
+
 static const struct txpool_rules RULES = {
 	.admit = admit,
+	.is_from_validator = is_from_validator,
 	.limit_of = unlimited,
 	.height_to_await = no_height_to_await,
 	.durable_height = height_zero,

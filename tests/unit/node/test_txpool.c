@@ -7,6 +7,7 @@
 #include "governance/hidden/ballot.h"
 #include "governance/members/wallets.h"
 #include "node/mempool/allowance.h"
+#include "node/mempool/overload.h"
 #include "node/mempool/txpool.h"
 #include "proto/codec_tx.h"
 
@@ -18,10 +19,16 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include "tests/unit/support/suite.h"
-
 #define ANSWERS_MAX 1024u
 #define WORKERS_MAX (1024u * 1024u)
+
+static uint64_t skipped_ms;
+
+uint64_t stepped_mono_ms(void) __asm__("__wrap_clock_mono_ms");
+uint64_t stepped_mono_ms(void)
+{
+	return clock_mono_us() / 1000 + skipped_ms;
+}
 
 struct fixture {
 	struct ev_loop *loop;
@@ -37,6 +44,7 @@ struct fixture {
 	bool is_final;		   /* any transaction, once it is durable */
 	bool is_slow;		   /* a lookup takes more than a slice */
 	bool syncing;
+	bool is_validator;
 	unsigned int answers;
 	struct txpool_outcome outcome[ANSWERS_MAX]; /* by ticket */
 	bool answered[ANSWERS_MAX];
@@ -74,7 +82,14 @@ static uint64_t durable_height(void *context)
 	return ((struct fixture *)context)->durable;
 }
 
-static const struct txpool_rules RULES = {admit, limit_of, budget_left,
+static bool is_from_validator(void *context, const struct tx *tx)
+{
+	(void)tx;
+	return ((struct fixture *)context)->is_validator;
+}
+
+static const struct txpool_rules RULES = {admit,	   is_from_validator,
+					  limit_of,	   budget_left,
 					  height_to_await, durable_height};
 
 static bool find_final(void *context, uint64_t ticket, const struct hash *id,
@@ -570,6 +585,85 @@ static void full_workers_are_busy(void **state)
 	assert_int_equal(txpool_count(f->pool), 1);
 }
 
+static void use_account(struct fixture *f, uint8_t number)
+{
+	const uint8_t seed[SEED_BYTES] = {number, 1};
+
+	secret_key_free(&f->key);
+	f->key = secret_key_from_seed(seed);
+}
+
+static void an_overload_spares_validators_and_idle_accounts(void **state)
+{
+	struct fixture *f = *state;
+	const uint32_t accounts = 15, each = 60, last = accounts * each;
+
+	start(f, 0, 0);
+	for (uint32_t i = 0; i < last; i++) {
+		use_account(f, (uint8_t)(i / each));
+		submit(f, i + 1, (struct want){.nonce = i % each}, NULL);
+	}
+	settle(f);
+	assert_int_equal(f->answers, 0);
+	skipped_ms += OVERLOAD_GRACE_MS;
+	submit(f, last + 1, (struct want){.nonce = each}, NULL);
+	assert_answer(f, last + 1, ERR_BUSY);
+	assert_int_equal(f->outcome[last + 1].retry_after_ms, 1000);
+	/* A repetition waits for the transaction that is pending. */
+	submit(f, last + 2, (struct want){.nonce = 0}, NULL);
+
+	use_account(f, 100);
+	submit(f, last + 3, (struct want){.nonce = 0}, NULL);
+	submit(f, last + 4, (struct want){.nonce = 1}, NULL);
+	assert_answer(f, last + 4, ERR_BUSY);
+	f->is_validator = true;
+	submit(f, last + 5, (struct want){.nonce = 1}, NULL);
+	settle(f);
+	assert_int_equal(f->answers, 2);
+
+	/* Both overtake all but the first transaction of each account. */
+	for (uint32_t i = 0; i < accounts + 2; i++)
+		txpool_pop(f->pool, 1, 0);
+	txpool_kept(f->pool, 1);
+	assert_answer(f, last + 3, ERR_OK);
+	assert_answer(f, last + 5, ERR_OK);
+
+	/* Finalised transactions create capacity. */
+	for (uint32_t i = 0; i < last / 3; i++) {
+		const struct txpool_outcome final = {
+			.id = txpool_peek(f->pool)->id, .height = 1};
+
+		txpool_decided(f->pool, &final);
+	}
+	f->is_validator = false;
+	submit(f, last + 6, (struct want){.nonce = 2}, NULL);
+	assert_false(f->answered[last + 6]);
+}
+
+static void full_bounds_spare_validators_and_idle_accounts(void **state)
+{
+	struct fixture *f = *state;
+	uint32_t last = 0;
+
+	workers_free(&f->workers);
+	f->workers = workers_new(f->loop, 1, 1);
+	start_with_room(f, 32768, 0, 0);
+	while (f->answers == 0) {
+		last++;
+		submit(f, last, (struct want){.nonce = last}, NULL);
+	}
+	assert_answer(f, last, ERR_BUSY);
+	use_account(f, 1);
+	submit(f, last + 1, (struct want){.nonce = 0}, NULL);
+	txpool_flush(f->pool);
+	f->is_validator = true;
+	for (uint32_t i = 2; i < 40; i++)
+		submit(f, last + i, (struct want){.nonce = i}, NULL);
+	settle(f);
+	assert_int_equal(f->answers, 1);
+	assert_true(txpool_bytes(f->pool) > 32768);
+}
+
 static void a_full_pool_is_busy_until_one_leaves(void **state)
 {
 	struct fixture *f = *state;
@@ -955,7 +1049,7 @@ static void accepted_automatic_kinds_use_the_allowance(void **state)
 	assert_in_range(passed, 1950, 2050);
 }
 
-TEST_SUITE(test_txpool)
+int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		POOL_TEST(a_used_nonce_is_answered_without_sealing),
@@ -986,6 +1080,8 @@ TEST_SUITE(test_txpool)
 			rates_count_for_account_and_connection_before_signatures),
 		POOL_TEST(the_ledger_s_refusal_comes_before_the_rate),
 		POOL_TEST(full_workers_are_busy),
+		POOL_TEST(an_overload_spares_validators_and_idle_accounts),
+		POOL_TEST(full_bounds_spare_validators_and_idle_accounts),
 		POOL_TEST(a_full_pool_is_busy_until_one_leaves),
 		POOL_TEST(what_expires_leaves_and_nothing_else),
 		POOL_TEST(one_in_a_worker_s_hands_expires_when_it_is_back),

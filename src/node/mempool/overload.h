@@ -1,0 +1,54 @@
+/* Overload control of the mempool: whether one more transaction can be
+ * finalised in time.
+ *
+ * The capacity is the number of bytes that left the mempool in finalised blocks
+ * during the last OVERLOAD_WINDOW_MS, so a backlog of that size drains in about
+ * that time, whether links, CPU or disks limit it. An idle node has finalised
+ * nothing, so the capacity applies only after a transaction has waited for
+ * OVERLOAD_GRACE_MS.
+ *
+ * Node policy, in memory only. It reads no clock: the caller passes the
+ * monotonic time. SPEC costs 2.5. */
+#ifndef BCAI_NODE_MEMPOOL_OVERLOAD_H
+#define BCAI_NODE_MEMPOOL_OVERLOAD_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#define OVERLOAD_WINDOW_MS 8000U
+#define OVERLOAD_GRACE_MS  3000U
+#define OVERLOAD_STEP_MS   500U
+#define OVERLOAD_STEPS	   (OVERLOAD_WINDOW_MS / OVERLOAD_STEP_MS + 1)
+/* The lowest capacity. */
+#define OVERLOAD_FLOOR_BYTES ((size_t)64 * 1024)
+/* The lowest capacity for accounts that had nothing pending. */
+#define OVERLOAD_RESERVE_BYTES ((size_t)128 * 1024)
+
+struct overload_step {
+	uint64_t number; /* the time divided by OVERLOAD_STEP_MS */
+	size_t bytes;
+};
+
+/* Zeroed, it is the state of an idle node. */
+struct overload {
+	struct overload_step finalised[OVERLOAD_STEPS];
+	uint64_t until_ms; /* the end of the overload, unless it is prolonged */
+	bool is_active;	   /* at the last call of overload_admits() */
+};
+
+/* The transactions in the mempool. */
+struct backlog_size {
+	size_t bytes;
+	size_t first_bytes; /* of those whose account had nothing pending */
+	uint64_t oldest_ms; /* the arrival of the oldest; unused if empty */
+};
+
+void overload_note_finalised(struct overload *o, size_t bytes, uint64_t now_ms);
+
+/* Whether the backlog has capacity for another transaction. `is_first`: its
+ * account has nothing pending. */
+bool overload_admits(struct overload *o, const struct backlog_size *backlog,
+		     bool is_first, uint64_t now_ms);
+
+#endif
