@@ -1,12 +1,12 @@
 #include "backup/rotated.h"
 
 #include "backup/file.h"
+#include "backup/name.h"
 #include "base/clock.h"
 #include "base/files.h"
 
 #include <dirent.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,13 +14,12 @@
 #include <unistd.h>
 
 #define STATE_BYTES_MAX 65536U
-#define NAME_PATTERN	"*-*-*-*-?????????.backup"
 
 bool backup_has_rotated_name(const char *path)
 {
-	const char *slash = strrchr(path, '/');
+	struct backup_name name;
 
-	return fnmatch(NAME_PATTERN, slash ? slash + 1 : path, FNM_PERIOD) == 0;
+	return backup_name_parse(&name, path);
 }
 
 void backup_begin_series(const char *data_dir)

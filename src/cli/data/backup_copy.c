@@ -1,70 +1,33 @@
 #include "cli/data/backup_copy.h"
 
-#include "backup/redact.h"
+#include "backup/name.h"
 #include "backup/rotated.h"
-#include "base/arena.h"
+#include "backup/shell.h"
 #include "base/clock.h"
-#include "base/subprocess.h"
-#include "base/text.h"
 #include "cli/core/render.h"
 #include "cli/data/backup_state.h"
 #include "cli/server/site.h"
-#include "crypto/passphrase.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
-#include <unistd.h>
 
 /* A copy that hangs delays the next backup, so its time is limited. */
-#define BASE_MS		 120000u
-#define BYTES_PER_MS	 100u
-#define OUTPUT_BYTES_MAX (4u << 20)
+#define BASE_MS	     120000u
+#define BYTES_PER_MS 100u
 
 struct outcome {
 	struct err_text *failure;
 	json_t *list; /* NULL: the output is not needed */
 };
 
-/* Other lines, such as warnings, are ignored. */
-static void parse_list(json_t *list, const struct subprocess_end *end)
-{
-	char *all = mem_copy(end->output, end->size + 1), *rest = all;
-
-	while (rest) {
-		char *size = text_trim(strsep(&rest, "\n"));
-		const char *name = basename(strsep(&size, ";"));
-		uint64_t bytes;
-
-		if (backup_has_rotated_name(name))
-			json_object_set_new(list, name,
-					    size && parse_u64(size, &bytes)
-						    ? json_u64(bytes)
-						    : json_null());
-	}
-	free(all);
-}
-
 static void on_end(void *context, const struct subprocess_end *end)
 {
 	const struct outcome *outcome = context;
-	char *output, *line;
 
-	if (end->exited && end->code == 0) {
-		if (outcome->list)
-			parse_list(outcome->list, end);
-		return;
-	}
-	output = backup_redact_text(end->output);
-	make_harmless(output);
-	line = text_trim(output);
-	if (strchr(line, '\n'))
-		line = strrchr(line, '\n') + 1;
-	err_set(outcome->failure, ERR_CHECK_FAILED, "%s%s%s", end->how,
-		line[0] ? ": " : "", line);
-	free(output);
+	if (!backup_shell_result(end, outcome->failure) && outcome->list)
+		backup_shell_parse_list(outcome->list, end);
 }
 
 /* A restore writes genesis.json again, but may leave the record in place. */
@@ -81,14 +44,7 @@ static enum err run(const struct cli *cli, const char *command,
 		    const char *path, const char *obsolete, json_t *list,
 		    struct err_text *text)
 {
-	struct subprocess_order order = {
-		.words = (const char *[]){"/usr/bin/env", "-C", cli->data_dir,
-					  "-u", PASSPHRASE_ENVIRONMENT,
-					  "/bin/sh", "-ec", command,
-					  "backup_copy", path, basename(path),
-					  obsolete, NULL},
-		.input = "",
-		.output_max = OUTPUT_BYTES_MAX};
+	struct backup_shell shell = {command, cli->data_dir, path, obsolete};
 	struct subprocess *child = NULL;
 	struct ev_loop *loop;
 	struct outcome outcome = {text, list};
@@ -99,13 +55,12 @@ static enum err run(const struct cli *cli, const char *command,
 		return e;
 	if (path[0] && stat(path, &st) != 0)
 		return file_fail(text, errno, "read", path);
-	order.environment = environ;
-	order.timeout_ms = cli->timeout_given ? cli->timeout_ms
+	shell.timeout_ms = cli->timeout_given ? cli->timeout_ms
 					      : BASE_MS + (uint64_t)st.st_size /
 								  BYTES_PER_MS;
 	text->text[0] = '\0';
 	loop = ev_default_loop(EVFLAG_AUTO);
-	e = subprocess_start(&child, loop, &order, on_end, &outcome, text);
+	e = backup_shell_start(&child, loop, &shell, on_end, &outcome, text);
 	while (child)
 		ev_run(loop, EVRUN_ONCE);
 	ev_loop_destroy(loop);
@@ -132,6 +87,16 @@ static bool is_own(const json_t *state, const char *name)
 	return strcmp(name, basename(json_get_text(state, "file"))) == 0;
 }
 
+/* Several nodes may share the storage. */
+static bool are_of_different_nodes(const char *a, const char *b)
+{
+	struct backup_name first, second;
+
+	return backup_name_parse(&first, a) && backup_name_parse(&second, b) &&
+	       first.node[0] && second.node[0] &&
+	       strcmp(first.node, second.node) != 0;
+}
+
 /* A name begins with the network, and sorts by time. A name in the future comes
  * from a wrong clock. */
 static bool is_unexpected(const json_t *copies, const char *name)
@@ -146,6 +111,7 @@ static bool is_unexpected(const json_t *copies, const char *name)
 	strftime(stamp, sizeof(stamp), "-%F-%H%M%S", gmtime_r(&now, &parts));
 	return known[0] && strncmp(name, known, network) == 0 &&
 	       strcmp(name, known) > 0 &&
+	       !are_of_different_nodes(name, known) &&
 	       (!unlisted[0] || strcmp(name, unlisted) < 0) &&
 	       strncmp(name + network, stamp, strlen(stamp)) <= 0;
 }

@@ -3,6 +3,7 @@
  * node. */
 #include "cli/data/backup_create.h"
 
+#include "backup/name.h"
 #include "backup/output.h"
 #include "backup/redact.h"
 #include "backup/secrets.h"
@@ -43,7 +44,8 @@ struct creating {
 	struct stopped_node *stopped;
 	struct backup_source *source;
 	struct checked_backup *checked;
-	struct admin_error refusal; /* the node's */
+	struct admin_error refusal;	    /* the node's */
+	char rotated_path[FILE_PATH_BYTES]; /* empty for `backup create` */
 };
 
 static enum err read_node_key(struct creating *c, struct err_text *text)
@@ -247,6 +249,17 @@ static const char *spared(const struct cli *cli, char store[FILE_PATH_BYTES])
 		       : cli->socket;
 }
 
+static enum err complete_name(struct creating *c, struct err_text *text)
+{
+	const struct backup_about *about = &c->checked->file->about;
+
+	return backup_name_complete(c->rotated_path, sizeof(c->rotated_path),
+				    &about->node, about->height,
+				    &c->checked->history.end.digest)
+		       ? ERR_OK
+		       : err_set(text, ERR_IO, "path too long");
+}
+
 static enum err create(struct creating *c, const char *path,
 		       struct err_text *text)
 {
@@ -269,6 +282,8 @@ static enum err create(struct creating *c, const char *path,
 		e = write_all(c, text);
 	if (!e)
 		e = verify(c, text);
+	if (!e && c->rotated_path[0])
+		e = complete_name(c, text);
 	if (!e)
 		e = backup_output_publish(&c->output, text);
 	if (!e && cli_flag(c->cli, "with-keys"))
@@ -320,6 +335,10 @@ int backup_create(struct cli *cli, const char *path, json_t **result,
 	enum err e = cli->client ? ERR_OK : connect_if_running(cli, &text);
 
 	signal(SIGXFSZ, SIG_IGN);
+	if (end) {
+		snprintf(c.rotated_path, sizeof(c.rotated_path), "%s", path);
+		path = c.rotated_path;
+	}
 	if (!e)
 		e = create(&c, path, &text);
 	if (!e) {

@@ -2,6 +2,7 @@
  * names by date and a bounded number of files. */
 #include "cli/core/cli.h"
 
+#include "backup/name.h"
 #include "base/clock.h"
 #include "base/clock_sync.h"
 #include "base/owner.h"
@@ -20,46 +21,24 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #define KEEP_DEFAULT 14
 #define KEEP_MAX     3660
-/* A name is NETWORK-DATE-TIME.backup. NETWORK starts the genesis hash, so that
- * a new network never deletes the backups of its predecessor. */
-#define NETWORK_DIGITS 8
-#define DAY_BYTES      (NETWORK_DIGITS + sizeof("-2000-01-01") - 1)
-#define NAME_BYTES     64
-#define MARK_SUFFIX    ".before-restore"
-#define MARK_BYTES     (NAME_BYTES + sizeof(MARK_SUFFIX))
+#define DAY_BYTES    (BACKUP_ID_DIGITS + sizeof("-2000-01-01") - 1)
+#define NAME_BYTES   BACKUP_NAME_BYTES
+#define MARK_SUFFIX  ".before-restore"
+#define MARK_BYTES   (NAME_BYTES + sizeof(MARK_SUFFIX))
 
-static void make_name(char out[NAME_BYTES], const struct hash *genesis)
-{
-	const uint64_t now_ms = clock_wall_ms();
-	const time_t now = (time_t)(now_ms / 1000);
-	char hex[HASH_HEX_BYTES], stamp[32];
-	struct tm parts;
-
-	hash_hex(hex, genesis);
-	strftime(stamp, sizeof(stamp), "%F-%H%M%S", gmtime_r(&now, &parts));
-	snprintf(out, NAME_BYTES, "%.*s-%s%03u.backup", NETWORK_DIGITS, hex,
-		 stamp, (unsigned)(now_ms % 1000));
-}
-
+/* A new network never deletes the backups of its predecessor. */
 static bool is_sibling(const char *name, const char *fresh)
 {
-	return strlen(name) == strlen(fresh) &&
-	       strncmp(name, fresh, NETWORK_DIGITS) == 0 &&
-	       fnmatch("-????"
-		       "-??"
-		       "-??"
-		       "-[0-9]*[0-9].backup",
-		       name + NETWORK_DIGITS, 0) == 0;
+	return backup_has_rotated_name(name) &&
+	       strncmp(name, fresh, BACKUP_ID_DIGITS) == 0;
 }
 
 struct rotation {
@@ -238,7 +217,7 @@ static uint64_t count_backups(const struct rotation *r)
 
 	if (!d)
 		return 0;
-	make_name(name, &r->genesis);
+	backup_name_begin(name, &r->genesis, clock_wall_ms());
 	for (struct dirent *f = readdir(d); f; f = readdir(d))
 		count += is_sibling(f->d_name, name) &&
 			 strcmp(f->d_name, spared) != 0 &&
@@ -354,7 +333,7 @@ static int write_backup(struct rotation *r, json_t *content)
 	json_t *result;
 	int code;
 
-	make_name(name, &r->genesis);
+	backup_name_begin(name, &r->genesis, clock_wall_ms());
 	if (file_path(path, r->cli->words[0], name))
 		return cli_fail_code(r->cli, ERR_IO, "path too long");
 	json_put(r->state, "started_ms", json_u64(clock_wall_ms()));
@@ -364,6 +343,8 @@ static int write_backup(struct rotation *r, json_t *content)
 	if (code) {
 		json_put(r->state, "error", json_cstring(error.message));
 	} else {
+		snprintf(name, sizeof(name), "%s",
+			 basename(json_get_text(result, "file")));
 		json_object_del(r->state, "error");
 		note_block_time(r, name, end.time_ms);
 		json_put(r->state, "written", backup_state_end(&end));
@@ -541,7 +522,8 @@ const struct cli_command COMMAND_BACKUP_ROTATE = {
 	.arguments = "DIRECTORY",
 	.doc = "Write a dated backup, and delete the oldest backups",
 	.details = "Works like \"backup create\", and names the file after the "
-		   "network and the time in UTC. Once the new backup is "
+		   "network, the time in UTC, the node, and the height and "
+		   "digest of its last block. Once the new backup is "
 		   "verified, it deletes this network's other backups of the "
 		   "same day, and those beyond --keep. Days without a backup "
 		   "do not count. The last backup that includes the keys, and "

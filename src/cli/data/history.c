@@ -537,6 +537,7 @@ static void describe_end(struct history_summary *out,
 {
 	affected_votes_find(&out->affected, ledger);
 	out->end.time_ms = ledger_last_block(ledger)->time_ms;
+	out->end.digest = ledger_last_block(ledger)->digest;
 	out->end.withdrawals =
 		governance_withdrawal_count(ledger_governance(ledger));
 }

@@ -23,7 +23,8 @@
 
 /* The point that a ledger has reached. */
 struct history_end {
-	uint64_t time_ms; /* of the last block */
+	uint64_t time_ms;   /* of the last block */
+	struct hash digest; /* of the last block */
 	uint32_t withdrawals;
 };
 

@@ -340,6 +340,7 @@ def test_one_server_other_proxy(context):
     command = next(row["command"] for row in report["commands"] if "rotate" in row["command"])
     shell("sh", "-c", command)
     first = next(backups.iterdir())
+    assert re.fullmatch(r"\w{8}-[\d-]{20}-\w{8}-\d+-\w{8}\.backup", first.name)
     old = [f"{first.name[:8]}-2020-01-{stamp}.backup" for stamp in (
         "01-000000000", "02-000000000", "09-000000000", "09-120000000")]
     foreign = ["monday.backup", "zzzzzzzz-2020-01-01-000000000.backup"]
