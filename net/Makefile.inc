@@ -25,6 +25,7 @@ libnet_a_SOURCES = \
 	net/seen.c \
 	net/sentry.c net/sentry.h \
 	net/socket.c \
+	net/system_calls.c net/system_calls.h \
 	net/certified.c \
 	net/trouble.c \
 	net/tunnel.c net/tunnel.h \

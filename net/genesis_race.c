@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "crypto/sign.h"
+#include "net/system_calls.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -204,7 +205,8 @@ enum err net_fetch_genesis_first(struct net_genesis_outcome *out,
 				 struct err_text *why)
 {
 	struct secret_key *throwaway = order->key ? NULL : secret_key_new();
-	struct race r = {.order = *order, .out = out, .context = zmq_ctx_new()};
+	struct race r = {
+		.order = *order, .out = out, .context = net_context_new()};
 
 	*out = (struct net_genesis_outcome){0};
 	if (throwaway)

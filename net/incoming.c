@@ -6,7 +6,6 @@
 #include "base/log.h"
 #include "net/internal.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <linux/tcp.h>
 #include <netinet/in.h>
@@ -14,7 +13,6 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 #include <utlist.h>
 
@@ -200,30 +198,16 @@ static struct incoming *owner_of(int listener)
 	return NULL;
 }
 
-/* The label sets the symbol's name. C libraries differ in how they declare
- * accept4(), so no definition under that name would match them all. */
-int incoming_accept(int listener, struct sockaddr *address, socklen_t *size,
-		    int flags) __asm__("accept4");
-
-int incoming_accept(int listener, struct sockaddr *address, socklen_t *size,
-		    int flags)
+bool incoming_refuses(int listener, int fd)
 {
-	const int fd =
-		(int)syscall(SYS_accept4, listener, address, size, flags);
 	struct incoming *in;
-	bool is_admitted;
+	bool is_refused;
 
-	if (fd < 0)
-		return fd;
 	pthread_mutex_lock(&lock);
 	in = owner_of(listener);
-	is_admitted = !in || admit(in, fd);
+	is_refused = in && (fd < 0 || !admit(in, fd));
 	pthread_mutex_unlock(&lock);
-	if (is_admitted)
-		return fd;
-	close(fd);
-	errno = ECONNABORTED; /* libzmq aborts on most other errors */
-	return -1;
+	return is_refused;
 }
 
 /* --- In the event loop --- */

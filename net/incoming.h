@@ -1,9 +1,8 @@
 /* The limit on pending connections: incoming connections without a route.
  *
  * libzmq accepts connections in its I/O thread. It has no option to limit them,
- * and its monitor reports them too late for a hard bound. This module therefore
- * defines accept4(), which the linker prefers to the C library's function. For
- * listeners other than those of incoming_bind(), it is the plain system call.
+ * and its monitor reports them too late for a hard bound. The limit therefore
+ * applies in our replacement of accept4(); see system_calls.h.
  *
  * Older pending connections are closed to make room for new ones, so that idle
  * connections cannot lock out a validator. */
@@ -27,6 +26,10 @@ void incoming_free(struct incoming *in);
 /* Bind the ROUTER, at most once for TCP and once for tunnels. Returns false
  * with errno set. */
 bool incoming_bind(struct net *n, const char *endpoint);
+/* Whether libzmq must not get this result of accept4(): an error, or a
+ * connection above the limit. Always false for other listeners than those of
+ * incoming_bind(). */
+bool incoming_refuses(int listener, int fd);
 /* Exempt the route's connection from the limit. `fd` may be a duplicate. */
 void incoming_attach(struct incoming *in, struct route *r, int fd);
 /* Make the route's connection pending again. */

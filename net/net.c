@@ -7,6 +7,7 @@
 #include "base/files.h"
 #include "base/log.h"
 #include "net/peer_check.h"
+#include "net/system_calls.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -302,7 +303,7 @@ static enum err start(struct net *n, const struct net_config *c,
 	struct book_entry *e;
 	enum err result;
 
-	n->context = zmq_ctx_new();
+	n->context = net_context_new();
 	zmq_ctx_set(n->context, ZMQ_MAX_SOCKETS, CONTEXT_SOCKETS);
 	if (zap_start(&n->zap, n->context, n->admit_strangers,
 		      n->limits.strangers_per_s) != ERR_OK)

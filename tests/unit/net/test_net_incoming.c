@@ -3,6 +3,7 @@
 #include "tests/unit/support/net_fixture.h"
 #include "tests/unit/support/suite.h"
 
+#include <errno.h>
 #include <netinet/in.h>
 #include <poll.h>
 #include <setjmp.h>
@@ -10,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
+#include <sys/un.h>
 #include <unistd.h>
 #include <cmocka.h>
 
@@ -33,8 +35,9 @@ static int teardown(void **state)
 {
 	(void)state;
 	bench_fini(&bench);
-	for (int i = 0; i < FLOOD; i++)
+	for (int i = 0; i < FLOOD && idle[i] > 0; i++)
 		close(idle[i]);
+	memset(idle, 0, sizeof(idle));
 	return 0;
 }
 
@@ -139,6 +142,48 @@ static void the_listener_for_tunnels_is_limited(void **state)
 	flood(&name);
 }
 
+/* libzmq aborts if accepting on a Unix socket fails with EMFILE. */
+static void a_tunnel_waits_while_no_descriptor_is_free(void **state)
+{
+	const struct local_name name = local_name_new();
+	const int fd = socket(AF_UNIX, SOCK_STREAM, 0);
+	const char *path = strchr(name.endpoint, '@') + 1;
+	struct sockaddr_un to = {.sun_family = AF_UNIX};
+	int all[FILES], count = 0, connected, greetings;
+
+	(void)state;
+	memcpy(to.sun_path + 1, path, strlen(path));
+	assert_true(incoming_bind(bench.hosts[0].net, name.endpoint));
+	while ((all[count] = dup(fd)) >= 0)
+		count++;
+	connected =
+		connect(fd, (struct sockaddr *)&to,
+			(socklen_t)(sizeof(sa_family_t) + 1 + strlen(path)));
+	greetings = poll(&(struct pollfd){fd, POLLIN, 0}, 1, 100);
+	while (count > 0)
+		close(all[--count]);
+	assert_int_equal(connected, 0);
+	assert_int_equal(greetings, 0);
+	close(await_accept(fd));
+}
+
+/* A local socket produces the errors that TCP reports after ICMP messages. */
+static void send_reports_no_error_on_which_libzmq_aborts(void **state)
+{
+	static const char large[1 << 20];
+	int pair[2];
+
+	(void)state;
+	assert_int_equal(socketpair(AF_UNIX, SOCK_DGRAM, 0, pair), 0);
+	setsockopt(pair[0], SOL_SOCKET, SO_SNDBUF, &(int){1}, sizeof(int));
+	assert_int_equal(send(pair[0], large, sizeof(large), 0), -1);
+	assert_int_equal(errno, EHOSTUNREACH); /* instead of EMSGSIZE */
+	assert_int_equal(send(pair[0], large, 1, MSG_OOB), -1);
+	assert_int_equal(errno, EHOSTUNREACH); /* instead of EOPNOTSUPP */
+	close(pair[0]);
+	close(pair[1]);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
 TEST_SUITE(test_net_incoming)
@@ -148,6 +193,8 @@ TEST_SUITE(test_net_incoming)
 		TEST(a_connected_peer_is_not_displaced),
 		TEST(a_connection_without_a_route_is_displaced),
 		TEST(the_listener_for_tunnels_is_limited),
+		TEST(a_tunnel_waits_while_no_descriptor_is_free),
+		cmocka_unit_test(send_reports_no_error_on_which_libzmq_aborts),
 	};
 
 	if (crypto_init() != ERR_OK ||
