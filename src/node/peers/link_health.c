@@ -107,7 +107,8 @@ bool link_health_path_advice(char out[LINK_ADVICE_BYTES], const struct node *n)
 
 	if (net_find_path_problem(n->net, &problem) && problem.stalls > 0) {
 		(void)snprintf(out, LINK_ADVICE_BYTES,
-			       "check the MTU: large packets stall with %.40s",
+			       "check the peer ports' firewalls and the MTU: "
+			       "connections with %.40s stall",
 			       label_of_key(label, n, &problem.peer));
 		return true;
 	}

@@ -95,10 +95,9 @@ static bool check_path(const struct node *n, struct admin_check *out)
 	out->is_warning = problem.stalls > 0;
 	if (problem.stalls > 0)
 		snprintf(out->text, sizeof(out->text),
-			 "connections with %.60s stall: small packets arrive, "
-			 "but large ones do not; lower the MTU of the network "
-			 "interface, or set net.ipv4.tcp_mtu_probing=1 on both "
-			 "machines",
+			 "connections with %.40s stall although it responds: "
+			 "a firewall drops packets to a peer port, or the path "
+			 "drops large packets; check both ports, then the MTU",
 			 label);
 	else
 		snprintf(out->text, sizeof(out->text),
