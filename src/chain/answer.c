@@ -67,12 +67,19 @@ char *chain_request_write(const struct chain_request *r,
 
 /* ---- errors */
 
-/* NULL when the answer has none. */
+/* NULL when the answer has none. Some providers omit the JSON-RPC envelope, and
+ * send the error itself. */
 static const json_t *error_of(const json_t *answer)
 {
 	const json_t *error = json_object_get(answer, "error");
 
-	return json_is_object(error) || json_is_string(error) ? error : NULL;
+	if (json_is_object(error) || json_is_string(error))
+		return error;
+	return !json_object_get(answer, "result") &&
+			       (json_object_get(answer, "message") ||
+				json_object_get(answer, "code"))
+		       ? answer
+		       : NULL;
 }
 
 static json_int_t code_of(const json_t *error)
@@ -151,11 +158,13 @@ static bool is_missing_history(const json_t *error)
 		"historical",
 		"missing trie node",
 		"state available",
+		"available state",
 		"failed to get logs for block", /* ethereum/go-ethereum#31939 */
 		"indexing is in progress",
 		"receipt not available", /* NethermindEth/nethermind#12089 */
 		"data before txnum",	 /* erigontech/erigon#13198 */
 		"data is not available",
+		"data not available",
 		"height is not available",
 		"header not found",
 		"block not found",
@@ -273,7 +282,8 @@ static const char *const RATE[] = {
 	"rate limit",	     "rate-limit", "ratelimit", "rate exceeded",
 	"too many requests", "per second", "/second",	NULL};
 static const char *const BATCH[] = {"batch", NULL};
-static const char *const CONTENT[] = {"range", "logs", "method", NULL};
+static const char *const RANGE[] = {"range", NULL};
+static const char *const CONTENT[] = {"logs", "method", NULL};
 
 /* CHAIN_ANSWERED: it is about its question, not about the end point. */
 static enum chain_verdict judge_error(const json_t *error, unsigned calls)
@@ -288,24 +298,30 @@ static enum chain_verdict judge_error(const json_t *error, unsigned calls)
 							  : CHAIN_ANSWERED;
 }
 
-/* Of a request that was refused as a whole; `error` may be NULL. */
+/* Of a request that was refused as a whole; `error` may be NULL. The status
+ * decides only if the content is not clear, because providers send the same
+ * refusal with any status. */
 static enum chain_verdict judge_request(unsigned status, const json_t *error,
 					unsigned calls)
 {
+	const enum chain_verdict of_one_call =
+		calls > 1 ? CHAIN_ONE_OF_THEM : CHAIN_ANSWERED;
 	enum chain_verdict verdict = judge_error(error, calls);
 
-	if (status == 401 || status == 402)
-		return CHAIN_UNUSABLE;
 	if (verdict != CHAIN_ANSWERED)
 		return verdict;
+	if (is_revert(error) || is_missing_history(error) ||
+	    code_of(error) == CODE_NO_METHOD ||
+	    (code_of(error) != 0 && says(error, RANGE)))
+		return of_one_call;
+	if (status == 401 || status == 402)
+		return CHAIN_UNUSABLE;
 	if (status == 429)
 		return CHAIN_BUSY;
 	if (status == 408 || status > 501)
 		return CHAIN_FLAKY;
-	if (is_revert(error) || code_of(error) == CODE_NO_METHOD ||
-	    code_of(error) == CODE_PRUNED ||
-	    (code_of(error) != 0 && says(error, CONTENT)))
-		return calls > 1 ? CHAIN_ONE_OF_THEM : CHAIN_ANSWERED;
+	if (code_of(error) != 0 && says(error, CONTENT))
+		return of_one_call;
 	if (status != 200 && status != 400 && status != 413 && status != 500)
 		return CHAIN_UNUSABLE;
 	if (calls > 1)
@@ -338,6 +354,14 @@ static void nonsense(struct chain_answer *out, const char *what)
 	out->error = err_set(&out->text, ERR_CHAIN_ANSWER, "%s", what);
 }
 
+static void take_missing(struct chain_answer *out,
+			 const struct chain_request *r, const char *what)
+{
+	nonsense(out, what);
+	if (chain_request_calls(r) > 1)
+		out->verdict = CHAIN_INCOMPLETE;
+}
+
 static void take_refusal(struct chain_answer *out,
 			 const struct chain_request *r, unsigned status,
 			 const json_t *error)
@@ -361,7 +385,7 @@ static void take_proof(struct chain_answer *out, const struct chain_request *r,
 {
 	if (!json_read_quantity(&out->seen_id,
 				json_object_get(answer, "result"))) {
-		nonsense(out, "no chain ID in the response");
+		take_missing(out, r, "no chain ID in the response");
 	} else if (out->seen_id != r->chain) {
 		out->verdict = CHAIN_UNUSABLE;
 		out->error = err_set(&out->text, ERR_CHAIN_WRONG_ID,
@@ -386,7 +410,7 @@ static void take_results(struct chain_answer *out,
 		else if (result)
 			json_array_append(out->results, result);
 		else
-			nonsense(out, "a response is missing");
+			take_missing(out, r, "a response is missing");
 	}
 }
 
@@ -431,6 +455,22 @@ static void take_other(struct chain_answer *out, const struct chain_request *r,
 	json_decref(line);
 }
 
+/* A response in no known form, such as a web page, may still report a rate
+ * limit. */
+static void find_rate_limit(struct chain_answer *a, const char *text,
+			    size_t size)
+{
+	json_t *start = json_stringn_nocheck(
+		text, size < ERR_TEXT_BYTES ? size : ERR_TEXT_BYTES);
+
+	if (says(start, RATE) && !says(start, QUOTA)) {
+		a->verdict = CHAIN_BUSY;
+		a->error = err_set(&a->text, ERR_CHAIN_UNREACHABLE,
+				   "the provider's rate limit was exceeded");
+	}
+	json_decref(start);
+}
+
 void chain_answer_read(struct chain_answer *out, const struct chain_request *r,
 		       unsigned status, const char *text, size_t size)
 {
@@ -465,6 +505,8 @@ void chain_answer_read(struct chain_answer *out, const struct chain_request *r,
 	else
 		nonsense(out, root ? "a response is missing"
 				   : "the response is not valid JSON");
+	if (out->verdict == CHAIN_UNUSABLE && size > 0)
+		find_rate_limit(out, text, size);
 	json_decref(root);
 }
 

@@ -32,6 +32,7 @@ enum chain_verdict {
 	CHAIN_TOO_MANY, /* several calls were refused for their number, */
 	CHAIN_ONE_OF_THEM, /* for what one of them asks, */
 	CHAIN_UNCLEAR,	   /* or for either */
+	CHAIN_INCOMPLETE,  /* some of several calls got no response */
 	CHAIN_UNUSABLE,
 };
 

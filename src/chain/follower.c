@@ -260,7 +260,7 @@ static void read_on(struct chain_follower *f)
 	/* Otherwise the hash of the cursor proves the chain. */
 	if (f->doubts || f->marks == 0)
 		chain_rpc_doubt(f->rpc);
-	chain_rpc_batch(f->rpc, all, on_reading, f);
+	chain_rpc_each(f->rpc, all, on_reading, f);
 }
 
 /* ---- when to look */
@@ -574,16 +574,38 @@ static bool take_reading(struct chain_follower *f, const json_t *results)
 	return f->error == ERR_OK && is_behind(f);
 }
 
+/* A server that lags may refuse the logs above its head. That is no limit on
+ * ranges, and take_reading() handles it as it does a silent omission. */
+static enum err reading_error(const struct chain_follower *f,
+			      const json_t *results, struct err_text *text)
+{
+	const struct reading *r = &f->reading;
+	size_t count = json_array_size(results);
+	enum err e = ERR_OK;
+	struct mark tip;
+
+	if (r->page.ranges > 0 &&
+	    read_block(&tip, json_array_get(results, 0)) &&
+	    tip.number < r->page.to)
+		return ERR_OK;
+	for (size_t i = 0; i < count && e == ERR_OK; i++)
+		e = chain_result_error(json_array_get(results, i), text);
+	return e;
+}
+
 static void on_reading(void *context, enum err e, const json_t *results,
 		       const char *data, const struct err_text *text)
 {
 	struct chain_follower *f = context;
 	uint64_t poll = f->config.poll_ms;
+	struct err_text problem = *text;
 	bool at_once;
 
 	(void)data;
 	if (e == ERR_SHUTTING_DOWN)
 		return;
+	if (e == ERR_OK)
+		e = reading_error(f, results, &problem);
 	if (e == ERR_OK) {
 		f->error = ERR_OK;
 		at_once = take_reading(f, results);
@@ -592,7 +614,7 @@ static void on_reading(void *context, enum err e, const json_t *results,
 			  e == ERR_CHAIN_REFUSED;
 		if (!at_once) {
 			f->error = e;
-			f->problem = *text;
+			f->problem = problem;
 		}
 	}
 	/* Catching up keeps to the budget, too. */

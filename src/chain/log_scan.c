@@ -157,13 +157,13 @@ void log_scan_take(struct log_scan *s, enum err e, const json_t *results,
 	if (e) {
 		(void)shrink(s);
 		take_outage(s, text->text);
-	} else if (is_refused(s, results, &reason)) {
-		if (!shrink(s))
-			fail(s, reason.text);
 	} else if (!json_read_quantity(&head,
 				       json_array_get(results, AT_HEAD)) ||
 		   head < s->page.to) {
 		take_outage(s, "the RPC endpoint lacks the latest blocks");
+	} else if (is_refused(s, results, &reason)) {
+		if (!shrink(s))
+			fail(s, reason.text);
 	} else {
 		take_page(s, results);
 	}

@@ -176,6 +176,7 @@ void log_pager_init(struct log_pager *p, unsigned blocks_max)
 {
 	chain_limit_init(&p->span, blocks_max);
 	p->ranges_max = LOG_RANGES_MAX;
+	p->has_failed = false;
 }
 
 struct log_page log_pager_first(const struct log_pager *p, uint64_t from,
@@ -207,15 +208,19 @@ struct log_page log_pager_last(const struct log_pager *p, uint64_t from,
 void log_pager_passed(struct log_pager *p, const struct log_page *page)
 {
 	chain_limit_passed(&p->span, page->span);
+	p->has_failed = false;
 	p->ranges_max =
 		(unsigned)least(2 * (uint64_t)p->ranges_max, LOG_RANGES_MAX);
 }
 
 bool log_pager_shrink(struct log_pager *p, const struct log_page *page)
 {
+	const bool may_pass = !p->has_failed && page->span <= p->span.good;
+
+	p->has_failed = true;
 	if (page->ranges > 1)
 		p->ranges_max = 1;
-	else if (page->span > 1)
+	else if (page->span > 1 && !may_pass)
 		chain_limit_refused(&p->span, page->span);
 	return page->ranges > 1 || page->span > 1;
 }

@@ -69,6 +69,7 @@ bool log_page_read(struct log_list *out, const struct log_page *page,
 struct log_pager {
 	struct chain_limit span;
 	unsigned ranges_max;
+	bool has_failed; /* since the last page that passed */
 };
 
 /* A page will have at most `blocks_max` blocks. */
@@ -80,7 +81,8 @@ struct log_page log_pager_last(const struct log_pager *p, uint64_t from,
 			       uint64_t to);
 void log_pager_passed(struct log_pager *p, const struct log_page *page);
 /* Call this after any failure, because a wide range may be refused, time out or
- * contain too many logs. Returns false if no smaller page exists. */
+ * contain too many logs. A size that has passed before is lowered only after
+ * two failures in a row. Returns false if no smaller page exists. */
 bool log_pager_shrink(struct log_pager *p, const struct log_page *page);
 
 #endif

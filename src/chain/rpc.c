@@ -480,11 +480,22 @@ static void take_refused(struct question *q, const struct chain_answer *a)
 	if (a->verdict == CHAIN_TOO_MANY) {
 		chain_limit_refused(&p->batch, calls);
 		q->visit.calls_max = calls - 1;
-	} else {
+	} else if (a->verdict == CHAIN_UNCLEAR) {
 		q->visit.suspect = calls;
-		q->visit.calls_max =
-			a->verdict == CHAIN_UNCLEAR ? (calls + 1) / 2 : 1;
+		q->visit.calls_max = (calls + 1) / 2;
+	} else {
+		q->visit.calls_max = 1;
 	}
+	go_on(q);
+}
+
+/* The endpoint may limit the size of a batch or the rate of calls, so both are
+ * reduced. Neither is stored as the batch limit. */
+static void take_incomplete(struct question *q)
+{
+	chain_throttle_refused(&q->rpc->end_point[q->at].throttle, q->since_ms,
+			       0, clock_mono_ms());
+	q->visit.calls_max = (chain_request_calls(&q->request) + 1) / 2;
 	go_on(q);
 }
 
@@ -509,6 +520,9 @@ static void take_answer(struct question *q, const struct chain_reply *reply)
 	case CHAIN_ONE_OF_THEM:
 	case CHAIN_UNCLEAR:
 		take_refused(q, &a);
+		break;
+	case CHAIN_INCOMPLETE:
+		take_incomplete(q);
 		break;
 	case CHAIN_UNUSABLE:
 		q->rpc->end_point[q->at].seen_id = a.seen_id;

@@ -139,6 +139,52 @@ def test_rate_limit_error_with_status_200(ctx):
     assert down.seen["eth_blockNumber"] == 1
 
 
+@pytest.mark.parametrize("excess", [[{"code": -32005, "message": "Too Many Requests"}], []],
+                         ids=["bare error", "omitted"])
+def test_calls_above_a_limit_are_repeated(ctx, excess):
+    """A provider serves four calls of a request, and refuses the others without a JSON-RPC
+    envelope or omits them. That is not learnt as a limit on batches."""
+    point = ctx.end_point(chain_of(ctx, 8).url)
+    answers = point.answers
+    point.answers = lambda calls, lag: answers(calls[:4], lag) + excess * len(calls[4:])
+    tool = ctx.tool(point.url, timeout=20000)
+    assert_blocks(tool.ask("batch", blocks(8)), 8)
+    assert tool.ask("status")["batch_max"] == 0
+
+
+def test_old_state_refused_with_status_403_affects_only_its_call(ctx):
+    point = ctx.end_point(chain_of(ctx, 8).url)
+    answer = point.answer
+    refusal = {"id": None, "error": {"code": -32602, "message": "Archive requests need a token"}}
+    point.answer = lambda body: (403, {}, json.dumps(refusal)) if b"eth_getCode" in body \
+        else answer(body)
+    tool = ctx.tool(point.url, timeout=20000)
+    both = tool.ask("each", [["eth_getCode", [CONTRACT, "0x1"]], ["eth_blockNumber", []]])
+    assert both["error"] == "ok" and "0x8" in json.dumps(both["result"][1]), both
+    assert "Archive" in json.dumps(both["result"][0]), both
+
+
+def test_a_lagging_server_does_not_shrink_the_range(ctx):
+    """Two requests for logs in a row reach a server that lags, and refuses them."""
+    chain = chain_of(ctx, 40)
+    point = ctx.end_point(chain.url, finality=0)
+    answers, spans = point.answers, []
+
+    def lagging(calls, lag):
+        logs = [call for call in calls if call["method"] == "eth_getLogs"]
+        spans.extend(int(call["params"][0]["toBlock"], 16) -
+                     int(call["params"][0]["fromBlock"], 16) for call in logs)
+        if not logs or len(spans) > 2:
+            return answers(calls, lag)
+        error = {"code": -32014, "message": "beyond the head"}
+        return [{"id": one["id"], "error": error} if call in logs else one
+                for call, one in zip(calls, answers(calls, len(spans)), strict=True)]
+    point.answers = lagging
+    tool = follow(ctx, point.url, poll=10, timeout=20000)
+    wait_until("the logs are read", 30, lambda: told_up_to(tool) >= 38)
+    assert min(spans[:3]) >= 36, spans
+
+
 def test_failures_quote_the_provider(ctx):
     """An occasional 503 is retried silently. A persistent 503 and an exhausted quota
     are reported with the provider's message."""

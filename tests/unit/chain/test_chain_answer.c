@@ -83,6 +83,8 @@ static void each_result_is_matched_to_its_request(void **state)
 #define SAYS(code, words)                                                      \
 	"{'id':1,'error':{'code':" #code ",'message':'" words "'}}"
 
+#define BARE "{'code':-32005,'message':'Too Many Requests'}"
+
 static void endpoint_errors_are_classified(void **state)
 {
 	static const struct {
@@ -117,6 +119,22 @@ static void endpoint_errors_are_classified(void **state)
 		{1, 500, SAYS(-32603, "oops"), CHAIN_FLAKY, "500: oops"},
 		{1, 502, ONE, CHAIN_FLAKY, "502"},
 		{1, 200, TWO, CHAIN_UNUSABLE, "missing"},
+		{2, 200, "[" CHAIN "," ONE "]", CHAIN_INCOMPLETE, "missing"},
+		{2, 200, "[" CHAIN "," ONE "," BARE "]", CHAIN_BUSY,
+		 "Too Many"},
+		{1, 200, BARE, CHAIN_BUSY, "Too Many"},
+		{1, 401, BARE, CHAIN_BUSY, "Too Many"},
+		{1, 200, "Too Many Requests", CHAIN_BUSY, "rate limit"},
+		{1, 403, "<title>429 Too Many Requests</title>", CHAIN_BUSY,
+		 "rate limit"},
+		{1, 200, "{'status':'0','result':'Max rate limit reached'}",
+		 CHAIN_BUSY, "rate limit"},
+		{1, 403, SAYS(-32602, "Archive requests need a token"),
+		 CHAIN_ANSWERED, "Archive"},
+		{2, 402, SAYS(-32002, "no access to archive state"),
+		 CHAIN_ONE_OF_THEM, "archive"},
+		{1, 503, SAYS(-32000, "missing trie node"), CHAIN_ANSWERED,
+		 "trie"},
 	};
 
 	(void)state;
