@@ -61,6 +61,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/overview_methods.c \
 	src/admin/methods/overview_text.c src/admin/methods/overview_text.h \
 	src/admin/methods/proof_methods.c \
+	src/admin/methods/removed_names.c src/admin/methods/removed_names.h \
 	src/admin/methods/register_methods.c \
 	src/admin/methods/rule_methods.c \
 	src/admin/methods/signature_methods.c \

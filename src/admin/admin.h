@@ -342,6 +342,7 @@ struct admin_chain {
 	struct evm_address retired_module, retired_safe;
 	bool keys_stolen;
 	bool payer_has_code;
+	bool vault_closed, anchor_only;
 	bool vault_tokens_known;
 	uint64_t vault_tokens; /* the vault's token balance, in micro-tokens */
 	char reconcile[ADMIN_RECONCILE_BYTES]; /* action that repairs the sums

@@ -180,6 +180,14 @@ static void show_endpoints(struct admin_chain *out,
 	memcpy(out->problem, text.text, ERR_TEXT_BYTES);
 }
 
+/* Once a proposal has acted on the chain, members must see its treasury. */
+static bool only_anchors(const struct bridge_chain *c)
+{
+	return c->config->anchor_only &&
+	       (!client_is_open(c) ||
+		client_state(c)->next_nonce == c->binding.nonce);
+}
+
 static void show_safeguards(struct admin_chain *out,
 			    const struct bridge_chain *c)
 {
@@ -193,6 +201,8 @@ static void show_safeguards(struct admin_chain *out,
 	out->rotation_from_s = rotation_delayed_until_s(c);
 	out->safe = c->contract_check.safe;
 	safe_watch_status(out, c);
+	out->vault_closed = c->contract_check.vault_closed;
+	out->anchor_only = only_anchors(c);
 	out->payer_has_code = c->contract_check.payer_has_code;
 	out->keys_stolen =
 		theft_problem(c, &text) || reports_forged_anchor(c, &text);

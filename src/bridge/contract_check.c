@@ -254,17 +254,17 @@ static enum err first_error(const json_t *answers, struct err_text *text)
 	return ERR_OK;
 }
 
-/* A treasury is no proxy, so its code contains the selector of each function.
- */
-static bool can_make_calls(const json_t *treasury_code)
+/* The treasury and the vault are no proxies, so their code contains the
+ * selector of each function and error. */
+static bool has_selector(const json_t *contract_code, const char *signature)
 {
 	uint8_t push[1 + ABI_SELECTOR_BYTES] = {0x63}; /* PUSH4 */
 	struct bytes code;
 	bool found;
 
-	if (!json_read_bytes(&code, treasury_code))
+	if (!json_read_bytes(&code, contract_code))
 		return false;
-	abi_selector(push + 1, TREASURY_PERFORM);
+	abi_selector(push + 1, signature);
 	found = memmem(code.data, code.size, push, sizeof(push)) != NULL;
 	free((void *)code.data);
 	return found;
@@ -293,8 +293,8 @@ static size_t read_optional(struct bridge_chain *c, const json_t *answers)
 	if (check->safe_known)
 		return at;
 
-	const bool makes_calls =
-		can_make_calls(json_array_get(answers, ASK_CODE + 1));
+	const bool makes_calls = has_selector(
+		json_array_get(answers, ASK_CODE + 1), TREASURY_PERFORM);
 
 	/* Only an older treasury lacks safe(). Otherwise it is requested again.
 	 */
@@ -544,6 +544,9 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	if (e == ERR_OK)
 		e = check_bound(&c->config->contracts, answers, &text);
 	if (e == ERR_OK) {
+		c->contract_check.vault_closed =
+			has_selector(json_array_get(answers, ASK_CODE + 2),
+				     "NoStakeOnThisChain()");
 		counters_at = read_optional(c, answers);
 		e = check_binding(c, answers, &text);
 	}

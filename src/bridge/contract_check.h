@@ -27,6 +27,7 @@ struct contract_check {
 	struct evm_address safe; /* zeros: an ordinary treasury */
 	bool gateway_is_module;	 /* of that Safe */
 	bool treasury_calls;	 /* the treasury's code has TREASURY_PERFORM */
+	bool vault_closed;	 /* the vault's code rejects every deposit */
 };
 
 void contract_check_look(struct bridge_chain *c);

@@ -14,6 +14,7 @@ bool unbacked_problem(const struct bridge_chain *c, struct err_text *text)
 	uint64_t unbacked;
 
 	if (!client_is_open(c) || !client_is_main(c) ||
+	    c->contract_check.vault_closed ||
 	    mainchain_protocol(c->main) >= PROTOCOL_BACKED_STAKE)
 		return false;
 	/* With one vote per member, nobody can withdraw stake. */

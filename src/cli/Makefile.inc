@@ -18,6 +18,7 @@ libcli_a_SOURCES = \
 	src/cli/chain/chain_upgrade.c \
 	src/cli/chain/execution.c \
 	src/cli/chain/open_decisions.c src/cli/chain/open_decisions.h \
+	src/cli/chain/chain_prepare.c \
 	src/cli/chain/own_node.c src/cli/chain/own_node.h \
 	src/cli/chain/stake.c \
 	src/cli/chain/wallet.c src/cli/chain/wallet.h \
@@ -110,6 +111,7 @@ libcli_a_SOURCES = \
 	src/cli/evm/safe_modules.c src/cli/evm/safe_modules.h \
 	src/cli/evm/safety_check.c src/cli/evm/safety_check.h \
 	src/cli/evm/sent_hashes.c src/cli/evm/sent_hashes.h \
+	src/cli/evm/new_token.c src/cli/evm/new_token.h \
 	src/cli/evm/succession.c src/cli/evm/succession.h \
 	src/cli/evm/send_tx.c \
 	src/cli/evm/terms_spec.c src/cli/evm/terms_spec.h \

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum kind { KIND_NUMBER, KIND_ADDRESS, KIND_KEY };
+enum kind { KIND_NUMBER, KIND_ADDRESS, KIND_KEY, KIND_FLAG };
 
 struct member {
 	const char *name;
@@ -49,6 +49,8 @@ static const struct member MEMBERS[CONFIG_CHAIN_VALUES] = {
 	NUMBER(calls_per_day, "0", 0, 1000000000),
 	NUMBER(max_block_age_ms, "600000", 0, 2592000000),
 	NUMBER(max_finality_lag_ms, "10800000", 0, 2592000000),
+	{"anchor_only", KIND_FLAG, "false", 0, 0,
+	 offsetof(struct config_chain, anchor_only)},
 };
 
 #define ENDPOINTS "endpoints"
@@ -110,6 +112,7 @@ static const cyaml_schema_field_t FIELDS[] = {
 	VALUE(12, "calls_per_day"),
 	VALUE(13, "max_block_age_ms"),
 	VALUE(14, "max_finality_lag_ms"),
+	VALUE(15, "anchor_only"),
 	CYAML_FIELD_SEQUENCE_COUNT(
 		ENDPOINTS, CYAML_FLAG_POINTER_NULL_STR | CYAML_FLAG_OPTIONAL,
 		struct config_chain_file, endpoints, endpoint_count,
@@ -165,6 +168,16 @@ static enum err take_address(struct evm_address *out, const char *name,
 	return ERR_OK;
 }
 
+static enum err take_flag(bool *out, const char *name, const char *value,
+			  struct err_text *text)
+{
+	*out = strcmp(value, "true") == 0;
+	if (*out || strcmp(value, "false") == 0)
+		return ERR_OK;
+	return err_set(text, ERR_CONFIG, "%s: \"%.32s\" is not true or false",
+		       name, value);
+}
+
 static enum err take_value(struct config_chain *c, const struct member *m,
 			   const char *value, struct err_text *text)
 {
@@ -177,6 +190,8 @@ static enum err take_value(struct config_chain *c, const struct member *m,
 		return take_number(to, m, value, text);
 	case KIND_ADDRESS:
 		return take_address(to, m->name, value, text);
+	case KIND_FLAG:
+		return take_flag(to, m->name, value, text);
 	case KIND_KEY:
 		break;
 	}
@@ -320,6 +335,8 @@ static bool same_value(const struct config_chain *a,
 		return *(const uint64_t *)x == *(const uint64_t *)y;
 	case KIND_ADDRESS:
 		return evm_address_equal(x, y);
+	case KIND_FLAG:
+		return *(const bool *)x == *(const bool *)y;
 	case KIND_KEY:
 		break;
 	}
@@ -353,6 +370,9 @@ static void print_value(const struct config_chain *c, const struct member *m,
 	case KIND_ADDRESS:
 		evm_address_format(address, at);
 		fputs(address, out);
+		return;
+	case KIND_FLAG:
+		fputs(*(const bool *)at ? "true" : "false", out);
 		return;
 	case KIND_KEY:
 		fputs(*(char *const *)at, out);

@@ -32,13 +32,14 @@ struct config_chain {
 	uint64_t calls_per_day;	 /* to the end points; 0: no budget */
 	uint64_t max_block_age_ms;    /* of the latest block; 0: no limit */
 	uint64_t max_finality_lag_ms; /* 0: no limit */
+	bool anchor_only; /* the contracts are not meant for funds */
 	/* Tokens of which the node reports the treasury's balance. */
 	struct evm_address assets[CONFIG_ASSETS_MAX];
 	unsigned asset_count;
 };
 
 /* As libcyaml reads it. */
-#define CONFIG_CHAIN_VALUES 15
+#define CONFIG_CHAIN_VALUES 16
 struct config_chain_file {
 	char *value[CONFIG_CHAIN_VALUES];
 	char **endpoints;

@@ -81,8 +81,9 @@ static void reply_with(struct request *r, unsigned status, const char *type)
 	r->status = status;
 	fields_add_text(headers, "Content-Type", type);
 	fields_add_text(headers, "Cache-Control",
-			is_private && !is_open_file ? "private, no-store"
-						    : "no-cache");
+			(is_private && !is_open_file) || r->ticket.is_identified
+				? "private, no-store"
+				: "no-cache");
 	fields_add_text(headers, "X-Content-Type-Options", "nosniff");
 	fields_add_text(headers, "Content-Security-Policy",
 			"default-src 'none'; frame-ancestors 'none'");
@@ -94,8 +95,9 @@ static void reply_with(struct request *r, unsigned status, const char *type)
 		fields_add_text(headers, "Access-Control-Allow-Origin", "*");
 		fields_add_text(
 			headers, "Access-Control-Expose-Headers",
-			is_private ? "ETag, Retry-After, WWW-Authenticate, Date"
-				   : "ETag, Retry-After");
+			is_private || status == MHD_HTTP_GONE
+				? "ETag, Retry-After, WWW-Authenticate, Date"
+				: "ETag, Retry-After");
 	}
 	gate_on_reply(r);
 	request_resume(r);

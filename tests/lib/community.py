@@ -23,6 +23,7 @@ from lib.relaying import status
 # `chain deploy` does not treat this chain as a local test chain.
 CHAIN_ID = 11155111
 STAKE = 100000
+SUPPLY = 10 ** 9
 HELD_WORD = 4  # The number of delayed chain batches, in the result of `standing()`.
 PARAMS = [f"halt.min_ms={NEVER_A_HALT_MS}", "consensus.heartbeat_ms=500", "checkpoint.ms=500",
           "anchor.checkpoints=10000"]
@@ -167,9 +168,9 @@ class Community(Founders):
         with self.guide.section("1. Create the EVM keys") as step:
             addresses = []
             for operator in self.operators:
-                addresses += ADDRESS.findall(step.run(operator, "key new chain"))
-                self.fund(step.run(operator, "key new payer"))
-                step.run(operator, "key link")
+                output = step.run(operator, "chain prepare")
+                addresses += ADDRESS.findall(row(output, "signer"))
+                self.fund(row(output, "payer"))
             for operator in self.operators:
                 self.wait_output(step, operator, "chain signers", lambda output: sorted(
                     re.findall(rf"(0x\w+) .* {step.quotes('yes')}$", output, re.M)
@@ -227,26 +228,38 @@ class Community(Founders):
                                 step.run(self.operators[-1], "chain status"))
         return outputs
 
-    def back_stake(self, code=0):
-        """Returns the output of `chain doctor`, whose exit code must be `code`."""
-        with self.guide.section("5. Back the genesis stake") as step:
+    def back_stake(self):
+        with self.guide.section("Back the genesis stake") as step:
             deployer = self.operators[0]
             step.run(deployer, "stake deposit",
                      UNBACKED=unbacked(step, step.run(deployer, "chain status")))
             self.wait_backed()
-            return step.run(self.operators[-1], "chain doctor", code=code)
 
     def wait_backed(self):
         self.wait_status("the stake is backed", lambda chain: (
             "unbacked" not in chain and chain["vault"] and chain["vault"]["equal"]))
 
-    def fund_treasury(self):
-        with self.guide.section("6. Fund the treasury") as step:
-            rest = self.chain.tokens(self.values["DEPLOYER"]) // COIN
-            step.run(self.operators[0], "cast send", REST=rest)
+    def check_tokens(self):
+        """The new token backs the stake, and the rest is in the treasury. Returns the output of
+        `chain doctor`."""
+        self.wait_backed()
+        expect("the deployer's tokens", self.chain.tokens(self.values["DEPLOYER"]), 0)
+        with self.guide.section("5. Fund the treasury") as step:
             self.wait_output(step, self.operators[-1], "treasury",
-                             lambda output: f"{rest:,}" in output)
+                             lambda output: f"{SUPPLY - STAKE:,}" in output)
+            return step.run(self.operators[-1], "chain doctor")
+
+    def fund_treasury(self):
         self.chain.send(self.chain.treasury, "--value", 1000 * COIN)
+
+
+class SmallNetwork(Community):
+    """A network that was founded without a preset."""
+
+    def make_genesis(self, path, params=()):
+        words = [word for param in (*PARAMS, *params) for word in ("--param", param)]
+        return self.cli("genesis", "make", self.entries, "--accounts", self.accounts, "--file", path,
+                        *words, expect=0).data
 
 
 def unbacked(step, output):
@@ -262,6 +275,6 @@ def connected(context, count):
     net.choose_safeguards()
     net.deploy()
     net.adopt()
-    net.back_stake()
+    net.check_tokens()
     net.fund_treasury()
     return net

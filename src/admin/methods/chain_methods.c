@@ -256,6 +256,8 @@ static json_t *chain_value(const struct governance *g,
 		put_spending(o, seen);
 	if (seen)
 		put_text(o, "endpoint_warning", seen->endpoint_warning);
+	json_put_flag(o, "vault_closed", seen && seen->vault_closed);
+	json_put_flag(o, "anchor_only", seen && seen->anchor_only);
 	return o;
 }
 

@@ -2,6 +2,7 @@
 #include "admin/server/server.h"
 
 #include "admin/json/json.h"
+#include "admin/methods/removed_names.h"
 #include "admin/methods/values.h"
 #include "admin/server/paused_calls.h"
 #include "base/clock.h"
@@ -51,6 +52,16 @@ enum err rpc_TX_GET_handler(struct rpc_call *call)
 		e = s->backend->tx_location(s->ctx, &id, &at);
 	if (e)
 		return e;
+
+	const bool has_raw = !s->backend->tx_raw(s->ctx, &id, &raw);
+
+	if (has_raw)
+		e = removed_names_check_tx(call,
+					   (struct bytes){raw.data, raw.size});
+	if (e) {
+		free(raw.data);
+		return e;
+	}
 	o = json_object();
 	json_put(o, "tx", json_hash(&id));
 	json_put(o, "height", json_u64(at.height));
@@ -60,8 +71,8 @@ enum err rpc_TX_GET_handler(struct rpc_call *call)
 		 at.proposal ? json_count(at.proposal) : json_null());
 	if (got.is_told)
 		json_put(o, "told_by", json_key(&got.told_by));
-	e = s->backend->tx_raw(s->ctx, &id, &raw);
-	json_put(o, "raw", e ? json_null() : json_hex(raw.data, raw.size));
+	json_put(o, "raw",
+		 has_raw ? json_hex(raw.data, raw.size) : json_null());
 	free(raw.data);
 	call->result = o;
 	return ERR_OK;
@@ -114,8 +125,13 @@ enum err rpc_RECEIPT_GET_handler(struct rpc_call *call)
 		return ERR_OK;
 	if (!e)
 		e = s->backend->receipt(s->ctx, &id, &receipt);
-	if (e)
+	if (!e)
+		e = removed_names_check_receipt(
+			call, (struct bytes){receipt.data, receipt.size});
+	if (e) {
+		free(receipt.data);
 		return e;
+	}
 	call->result = json_object();
 	json_put(call->result, "tx", json_hash(&id));
 	json_put(call->result, "receipt", json_hex(receipt.data, receipt.size));

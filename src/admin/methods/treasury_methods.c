@@ -23,7 +23,8 @@ struct tokens {
 	struct evm_address list[BALANCES_MAX]; /* zero: native coin */
 	bool is_guess[BALANCES_MAX];	       /* it may be no token at all */
 	uint32_t count;
-	uint32_t known; /* the later ones come only from proposals */
+	uint32_t known;	  /* the later ones come only from proposals */
+	bool anchor_only; /* the treasury is not meant for funds */
 };
 
 static void add_asset(struct tokens *t, const struct evm_address *token,
@@ -52,6 +53,7 @@ static void add_configured(struct tokens *t, uint64_t chain,
 	for (size_t i = 0; i < count; i++) {
 		if (list[i].chain != chain)
 			continue;
+		t->anchor_only = list[i].anchor_only;
 		for (unsigned k = 0; k < list[i].asset_count; k++)
 			add_token(t, &list[i].assets[k]);
 	}
@@ -371,7 +373,7 @@ enum err rpc_TREASURY_GET_handler(struct rpc_call *call)
 	for (uint32_t i = 0; !e && i < governance_chain_count(g); i++) {
 		const struct chain_state *c = governance_chain_at(g, i);
 
-		if (c->open)
+		if (c->open && !tokens[i].anchor_only)
 			json_push(chains, chain_value(call, c, &tokens[i]));
 	}
 	free(tokens);

@@ -194,6 +194,12 @@ static const struct rpc_field CHAIN_STATUS_RESULT[] = {
 	 "Description of a stale or failing RPC endpoint while another is "
 	 "current; otherwise absent. If no endpoint is current, `problem` "
 	 "reports it"},
+	{"[].vault_closed", "boolean or absent", UNIT_NONE,
+	 "True if this node has found that the vault accepts no deposits; "
+	 "otherwise absent"},
+	{"[].anchor_only", "boolean or absent", UNIT_NONE,
+	 "True if this node is configured with `anchor_only`, and no proposal "
+	 "has acted on the contracts; otherwise absent"},
 	{"[].treasury_calls", "boolean or absent", UNIT_NONE,
 	 "True once the validators have attested that the treasury can execute "
 	 "the action treasury-call; only with `treasury`"},
@@ -284,7 +290,8 @@ static const struct rpc_field TREASURY_GET_RESULT[] = {
 	 "Total of the proposal deposits that are currently locked, in "
 	 "micro-tokens"},
 	{"chains[].chain", "decimal", UNIT_ID,
-	 "ID of an EVM chain that the network has opened"},
+	 "ID of an EVM chain that the network has opened, unless it only "
+	 "stores anchors"},
 	{"chains[].address", "address", UNIT_ADDRESS,
 	 "Address of the treasury contract on the chain"},
 	{"chains[].balances[].token", "address or null", UNIT_ADDRESS,

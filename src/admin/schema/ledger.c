@@ -97,8 +97,9 @@ static const struct rpc_field TX_GET_RESULT[] = {
 RPC_METHOD(TX_GET, "tx.get", RPC_READ, RPC_PUBLIC,
 	   .doc = "Return a finalised transaction and its result.",
 	   .params = TX_PARAMS, .result = TX_GET_RESULT,
-	   .errors = RPC_ERRORS(ERR_NOT_FOUND, ERR_PRUNED, ERR_BUSY,
-				ERR_TIMEOUT, ERR_NOT_READY, ERR_DATA_DAMAGED));
+	   .errors = RPC_ERRORS(ERR_NOT_FOUND, ERR_PRUNED, ERR_WITHHELD,
+				ERR_BUSY, ERR_TIMEOUT, ERR_NOT_READY,
+				ERR_DATA_DAMAGED));
 
 static const struct rpc_param FIND_PARAMS[] = {
 	{"begins", RPC_STRING, true, "Prefix to match, 1 to 64 hex digits"},
@@ -151,8 +152,9 @@ RPC_METHOD(RECEIPT_GET, "receipt.get", RPC_READ, RPC_PUBLIC,
 	   .doc = "Return a receipt, which proves offline that a transaction "
 		  "is finalised.",
 	   .params = RECEIPT_PARAMS, .result = RECEIPT_GET_RESULT,
-	   .errors = RPC_ERRORS(ERR_NOT_FOUND, ERR_PRUNED, ERR_BUSY,
-				ERR_TIMEOUT, ERR_NOT_READY, ERR_DATA_DAMAGED));
+	   .errors = RPC_ERRORS(ERR_NOT_FOUND, ERR_PRUNED, ERR_WITHHELD,
+				ERR_BUSY, ERR_TIMEOUT, ERR_NOT_READY,
+				ERR_DATA_DAMAGED));
 
 static const struct rpc_param NETWORK_PARAMS[] = {
 	{"file_from", RPC_NUMBER, false,

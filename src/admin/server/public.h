@@ -27,6 +27,9 @@
 #define PUBLIC_GRANT_READ     "read"	 /* everything, until it is revoked */
 #define PUBLIC_GRANT_ONCE     "once"	 /* only this request */
 #define PUBLIC_GRANT_RECOVERY "recovery" /* only this recovery by a wallet */
+/* An additional parameter of tx.get and receipt.get: the key of the request's
+ * verified read pass. The listener never takes it from a client. */
+#define PUBLIC_READER "public.reader"
 /* The only field of a PUBLIC_NOTICE that ends grants: an array of keys that
  * have lost access, or true if all keys must be looked up again. */
 #define PUBLIC_REVOKED "revoked"

@@ -258,6 +258,8 @@ static enum err check_params(struct rpc_call *call)
 	json_t *value;
 
 	json_object_foreach ((json_t *)(uintptr_t)call->params, name, value) {
+		if (call->conn->is_public && strcmp(name, PUBLIC_READER) == 0)
+			continue;
 		p = find_param(call->method, name);
 		if (!p)
 			return err_set(&call->text, ERR_RPC_PARAMS,

@@ -123,6 +123,10 @@ static void show_money(const json_t *c)
 		printf("              needs at least %s at the current fees\n",
 		       show_coins(c, json_get_text(payer, "needed_wei")));
 	show_spending(c);
+	if (json_get_flag(c, "vault_closed")) {
+		puts("  vault       closed: it accepts no deposits");
+		return;
+	}
 	if (json_is_object(vault))
 		printf("  vault       %s %s\n",
 		       show_tokens(json_get_text(vault, "state")),
@@ -220,7 +224,11 @@ static void show_chains(struct cli *cli, const json_t *list)
 			       show_some(json_get_number(c, "said"),
 					 "validator"));
 		show_blocks(c);
-		if (!json_get_flag(c, "closed"))
+		if (json_get_flag(c, "anchor_only"))
+			printf("  anchors     only, at the gateway %s\n",
+			       json_get_text(json_object_get(c, "contracts"),
+					     "gateway"));
+		else if (!json_get_flag(c, "closed"))
 			printf("  settled     the first %s of %s chain "
 			       "batches\n",
 			       json_get_text(c, "settled"),

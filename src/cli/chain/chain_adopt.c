@@ -5,6 +5,7 @@
  * the operator's own RPC endpoint. */
 #include "chain/evm_tx.h"
 #include "chain/values.h"
+#include "cli/chain/own_node.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/binding.h"
@@ -13,6 +14,7 @@
 #include "cli/evm/deposit_rules.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/known_code.h"
+#include "cli/evm/new_token.h"
 #include "cli/evm/onboarding.h"
 #include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
@@ -31,6 +33,9 @@ struct adoption {
 	struct deployment found;
 	struct gateway_state state;
 	struct limits limits;
+	struct evm_address deployer; /* zeros: unknown */
+	uint64_t deployer_nonce;
+	bool is_restarted;
 	json_t *warnings;
 	struct err_text text;
 };
@@ -72,6 +77,8 @@ static enum err is_genuine(struct adoption *a, bool *is, const json_t *tx)
 	    !json_read_quantity(&nonce, json_object_get(tx, "nonce")) ||
 	    !json_read_bytes(&input, json_object_get(tx, "input")))
 		return ERR_OK;
+	a->deployer = sender;
+	a->deployer_nonce = nonce;
 	evm_created_address(&factory, &sender, nonce);
 	e = deploy_has_created(&factory, &a->found.contracts.gateway)
 		    ? known_code_is_deployment(is, a->node.client, input,
@@ -213,6 +220,19 @@ static void check_stake(struct adoption *a)
 		succession_check(a->warnings, a->node.client, &s);
 }
 
+/* On a test chain, the deployer may be a faucet. Tokens leave the treasury once
+ * the network uses the gateway. */
+static enum err check_new_token(struct adoption *a)
+{
+	if (evm_address_is_zero(&a->deployer) ||
+	    !evm_address_is_zero(&a->spec.in_use) ||
+	    onboarding_is_test_chain(a->found.chain))
+		return ERR_OK;
+	onboarding_take_backing(&a->spec, a->cli);
+	return new_token_check(a->node.client, &a->spec, &a->found.contracts,
+			       &a->deployer, a->deployer_nonce, &a->text);
+}
+
 /* ---- Policy ---- */
 
 static void warn_if(struct adoption *a, enum err e)
@@ -239,8 +259,10 @@ static enum err read_policy(struct adoption *a)
 	if (!e)
 		e = gateway_vault_is_closed(&a->spec.is_second, client,
 					    &c->vault, &a->text);
-	if (e)
-		return e;
+	if (e || a->node.anchor_only)
+		return e ? e
+			 : onboarding_check_anchor_only(&a->node, &a->spec, c,
+							&a->text);
 	if (terms_missing(missing, t))
 		json_push(a->warnings,
 			  json_sprintf("the gateway has %s", missing));
@@ -271,8 +293,11 @@ static enum err adopt(struct adoption *a)
 	if (!e)
 		e = read_policy(a);
 	if (!e && onboarding_begins_deposits(&a->node, &a->spec) &&
-	    !was_handed_over(a))
-		e = deposit_rules_check_quorum(a->cli, &a->text);
+	    !was_handed_over(a)) {
+		e = deposit_rules_check(a->cli, true, &a->text);
+		if (!e)
+			e = check_new_token(a);
+	}
 	if (!e)
 		e = onboarding_check_safeguards(&a->node, a->warnings, a->cli,
 						&a->spec, &a->found.contracts,
@@ -291,6 +316,8 @@ static json_t *adopted_value(const struct adoption *a)
 				     a->warnings);
 
 	onboarding_put_safeguards(o, &a->node);
+	if (a->node.anchor_only)
+		json_put(o, "restarted", json_boolean(a->is_restarted));
 	return o;
 }
 
@@ -304,6 +331,10 @@ static void show(struct cli *cli, const json_t *o)
 		return;
 	}
 	onboarding_show_config(o);
+	if (json_get_flag(o, "anchor_only")) {
+		onboarding_show_restart(o);
+		return;
+	}
 	puts("\nThe node attests these contracts when it restarts. Restart it "
 	     "only if the token\nand the policy above are what the community "
 	     "has agreed on.");
@@ -327,6 +358,10 @@ static int cmd_CHAIN_ADOPT(struct cli *cli)
 		 : members_take(cli, &a->members);
 	if (!code) {
 		e = adopt(a);
+		/* Such contracts have no policy to compare first. */
+		if (!e && a->node.anchor_only && a->node.added &&
+		    !cli_option(cli, "config"))
+			a->is_restarted = own_node_restart(cli, a->warnings);
 		code = e ? cli_fail_code(cli, e, a->text.text)
 			 : cli_emit(cli, adopted_value(a), show);
 	}
@@ -341,6 +376,9 @@ static const struct cli_option CHAIN_ADOPT_OPTIONS[] = {
 	{"endpoint", "URL", false,
 	 "This node's own RPC endpoint of the chain; also written to the "
 	 "configuration (required)"},
+	{"anchor-only", NULL, false,
+	 "Accept only contracts of \"chain deploy --anchor-only\". As root on "
+	 "a server with the package, also make a backup and restart the node"},
 	OPTION_SIGNERS,
 	OPTION_FINALITY_DEPTH,
 	OPTION_CONFIG_FILE,
@@ -353,7 +391,8 @@ const struct cli_command COMMAND_CHAIN_ADOPT = {
 	.doc = "Verify deployed contracts and configure this node",
 	.details = "Checks that the contracts have the code of a known release "
 		   "and were created by it, that the gateway is bound to this "
-		   "network, and that its signers are the validators. Then "
+		   "network, that its signers are the validators, and that "
+		   "the deployer has kept nothing of a new token. Then "
 		   "prints the gateway policy and adds the chain to the "
 		   "configuration file. Use it for contracts that another "
 		   "operator has deployed, or that another network has handed "

@@ -9,8 +9,8 @@
 #include "cli/evm/deploy_plan.h"
 #include "cli/evm/deposit_rules.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/new_token.h"
 #include "cli/evm/onboarding.h"
-#include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
 #include "cli/power/founding.h"
 #include "cli/signing/address_spec.h"
@@ -18,6 +18,7 @@
 #include "governance/bridge/chain_names.h"
 #include "governance/token_text.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -38,7 +39,7 @@ struct deploy {
 	struct deploy_spec spec;
 	struct deploy_plan plan;
 	struct deployment made;
-	bool is_own; /* the only validator deploys with its own keys */
+	bool is_own; /* a validator deploys with its own keys */
 	bool is_restarted;
 	bool lacks_coins;
 	bool is_module; /* the Safe has enabled the treasury */
@@ -60,11 +61,30 @@ static enum err take_address(struct deploy *d, const char *option,
 	return address_spec_refuse(subject, given, &d->text);
 }
 
+static enum err check_anchor_only(struct deploy *d)
+{
+	static const char *const FOR_FUNDS[] = {
+		"token",    "token-holder", "supply", "safe",
+		"limit",    "delay",	    "guards", "retry",
+		"recovery", "silence",	    "notice"};
+
+	for (size_t i = 0; i < sizeof(FOR_FUNDS) / sizeof(*FOR_FUNDS); i++)
+		if (cli_option(d->cli, FOR_FUNDS[i]))
+			return err_set(&d->text, ERR_USAGE,
+				       "--%s is for contracts with funds; omit "
+				       "it, or omit --anchor-only",
+				       FOR_FUNDS[i]);
+	return ERR_OK;
+}
+
 static enum err take_options(struct deploy *d)
 {
 	struct cli *cli = d->cli;
+	const bool anchor_only = cli_flag(cli, "anchor-only");
 	enum err e;
 
+	if (anchor_only && check_anchor_only(d))
+		return ERR_USAGE;
 	d->spec.supply_tokens = DEPLOY_SUPPLY_TOKENS;
 	d->spec.timeout_ms =
 		cli->timeout_given ? cli->timeout_ms : DEPLOY_WAIT_MS;
@@ -73,8 +93,9 @@ static enum err take_options(struct deploy *d)
 	d->spec.terms = TERMS_DEFAULT;
 	if (cli_option(cli, "limit") || cli_option(cli, "guards"))
 		d->spec.terms.delay_s = TERMS_DELAY_S;
-	d->is_own = cli_option(cli, "safe") && !cli_option(cli, "payer") &&
-		    !cli_option(cli, "members") && !cli_option(cli, "config");
+	d->is_own = (anchor_only || cli_option(cli, "safe")) &&
+		    !cli_option(cli, "payer") && !cli_option(cli, "members") &&
+		    !cli_option(cli, "config");
 	if (d->is_own && !cli_option(cli, "endpoint"))
 		return err_set(&d->text, ERR_USAGE,
 			       "--endpoint URL is required");
@@ -140,13 +161,10 @@ static enum err take_binding(struct deploy *d)
 
 static enum err check_voting_rules(struct deploy *d)
 {
-	if (!onboarding_begins_deposits(&d->node, &d->spec))
-		return ERR_OK;
-	if (deposit_rules_check_quorum(d->cli, &d->text))
-		return ERR_USAGE;
-	return may_be_unprotected(d)
-		       ? ERR_OK
-		       : deposit_rules_check_weights(d->cli, &d->text);
+	return onboarding_begins_deposits(&d->node, &d->spec)
+		       ? deposit_rules_check(d->cli, may_be_unprotected(d),
+					     &d->text)
+		       : ERR_OK;
 }
 
 static enum err check_safeguards(struct deploy *d)
@@ -155,6 +173,8 @@ static enum err check_safeguards(struct deploy *d)
 	char missing[TERMS_MISSING_BYTES];
 	enum err e;
 
+	if (d->node.anchor_only)
+		return ERR_OK;
 	if (!t->delay_s && (d->spec.limit_count || t->guards.count))
 		return err_set(&d->text, ERR_USAGE,
 			       "limits and guards have no effect without a "
@@ -164,8 +184,9 @@ static enum err check_safeguards(struct deploy *d)
 			&d->text, ERR_USAGE,
 			"the gateway would have %s, so stolen or lost "
 			"validator keys could cost all funds; give "
-			"--guards, --recovery and --limit, or accept the "
-			"risk with --no-safeguards",
+			"--guards, --recovery and --limit, deploy without "
+			"funds with --anchor-only, or accept the risk with "
+			"--no-safeguards",
 			missing);
 	if (t->delay_s && !d->spec.is_second &&
 	    !d->limits.list[ASSET_STAKE].given)
@@ -184,31 +205,55 @@ static enum err check_safeguards(struct deploy *d)
 	return e;
 }
 
-/* Neither the salt nor the supply can be changed after the deployment. */
-static void warn_of_final_choices(struct deploy *d)
+static void warn_if_unsalted(struct deploy *d)
 {
-	const struct chain_binding *binding = &d->spec.binding;
-	const char *file = cli_option(d->cli, "genesis");
-	char path[FILE_PATH_BYTES] = "", amount[TOKEN_TEXT_BYTES];
-	uint64_t stake;
-
-	if (hash_is_zero(&binding->network))
-		return;
-	if (!binding->salted)
+	if (!hash_is_zero(&d->spec.binding.network) && !d->spec.binding.salted)
 		json_push(d->plan.warnings,
 			  json_string("the gateway will accept signatures of "
 				      "any network with the same chain keys; "
 				      "to prevent that, deploy through a "
 				      "running node with protocol version 9"));
-	if (d->spec.token || d->spec.is_second)
-		return;
-	(void)!file_path(path, d->cli->data_dir, "genesis.json");
-	stake = succession_genesis_stake(&binding->network, file ? file : path);
-	if (stake > d->spec.supply_tokens * 1000000)
-		json_push(d->plan.warnings,
-			  json_sprintf("the token's supply cannot back the "
-				       "genesis stake of %s; raise --supply",
-				       token_text(amount, stake)));
+}
+
+/* ---- A new token ---- */
+
+/* Once a vault has accepted deposits, the genesis no longer gives the stake. */
+static enum err take_backing(struct deploy *d)
+{
+	if (d->spec.token || d->spec.is_second ||
+	    (d->spec.epoch > DEPLOY_EPOCH &&
+	     !onboarding_begins_deposits(&d->node, &d->spec)))
+		return ERR_OK;
+	onboarding_take_backing(&d->spec, d->cli);
+	if (d->spec.backing || hash_is_zero(&d->spec.binding.network) ||
+	    onboarding_is_test_chain(d->made.chain))
+		return ERR_OK;
+	return err_set(&d->text, ERR_USAGE,
+		       "the new token must back the genesis stake; give the "
+		       "network's genesis file with --genesis");
+}
+
+static enum err check_supply(struct deploy *d)
+{
+	char amount[TOKEN_TEXT_BYTES];
+
+	if (d->spec.supply_tokens * TOKEN >= d->spec.backing)
+		return ERR_OK;
+	return err_set(&d->text, ERR_USAGE,
+		       "the token's supply cannot back the genesis stake of "
+		       "%s; raise --supply",
+		       token_text(amount, d->spec.backing));
+}
+
+static enum err hand_over(struct deploy *d)
+{
+	const enum err e = new_token_hand_over(&d->made, d->node.client,
+					       &d->spec, &d->text);
+
+	if (e)
+		cli_note(d->cli, "the payer may still have the new token's "
+				 "supply; repeat this command to hand it over");
+	return e;
 }
 
 /* ---- Reading the result ---- */
@@ -277,9 +322,12 @@ static enum err read_back(struct deploy *d)
 	if (!evm_address_is_zero(&safe))
 		e = gateway_is_module(&d->is_module, client, &safe,
 				      &c->treasury, &d->text);
+	if (!e)
+		e = gateway_vault_is_closed(&d->spec.is_second, client,
+					    &c->vault, &d->text);
 	return e ? e
-		 : gateway_vault_is_closed(&d->spec.is_second, client,
-					   &c->vault, &d->text);
+		 : onboarding_check_anchor_only(&d->node, &d->spec, c,
+						&d->text);
 }
 
 /* ---- The command ---- */
@@ -293,11 +341,20 @@ static enum err plan(struct deploy *d)
 		return e;
 	if (!evm_address_is_zero(&d->made.contracts.gateway)) {
 		e = read_back(d);
+		if (!e)
+			e = take_backing(d);
+		if (!e && d->cli->dry_run)
+			e = deploy_plan_handover(&d->made, d->node.client,
+						 &d->spec, &d->text);
 	} else {
-		warn_of_final_choices(d);
+		warn_if_unsalted(d);
 		e = check_voting_rules(d);
 		if (!e)
 			e = check_safeguards(d);
+		if (!e)
+			e = take_backing(d);
+		if (!e)
+			e = check_supply(d);
 		if (!e)
 			e = chain_config_check(d->node.config, d->made.chain,
 					       &d->text);
@@ -348,6 +405,25 @@ static enum err take_power_token(struct deploy *d)
 	return ERR_OK;
 }
 
+static enum err confirm_main_chain(struct deploy *d)
+{
+	json_t *chain = json_pack("{so}", "chain", json_u64(d->made.chain));
+	char question[160];
+
+	snprintf(question, sizeof(question),
+		 "Chain %s will remain this network's main chain permanently, "
+		 "also for later funds. Deploy there?",
+		 show_chain_id(chain));
+	json_decref(chain);
+	if (cli_confirm(d->cli, question))
+		return ERR_OK;
+	return err_set(&d->text, ERR_USAGE,
+		       "nothing was deployed, because the first chain remains "
+		       "the main chain permanently; confirm chain %" PRIu64
+		       " at a terminal, or with --yes",
+		       d->made.chain);
+}
+
 static enum err deploy(struct deploy *d)
 {
 	struct cli *cli = d->cli;
@@ -360,9 +436,14 @@ static enum err deploy(struct deploy *d)
 	d->spec.member_count = d->members.count;
 	if (cli_option(cli, "members"))
 		memset(&d->spec.in_use, 0, sizeof(d->spec.in_use));
-	if (founding_find_token(&d->node.token, cli))
+
+	const bool has_power_token = founding_find_token(&d->node.token, cli);
+
+	if (d->node.anchor_only)
+		d->spec.supply_tokens = 0;
+	if (has_power_token && !d->node.anchor_only)
 		e = take_power_token(d);
-	else if (cli_flag(cli, "second-chain"))
+	else if (d->node.anchor_only || cli_flag(cli, "second-chain"))
 		d->spec.is_second = true;
 	else if (d->spec.is_second)
 		cli_note(cli,
@@ -377,9 +458,16 @@ static enum err deploy(struct deploy *d)
 		e = plan(d);
 	if (e || cli->dry_run)
 		return e;
-	e = deploy_contracts(&d->made, d->node.client, &d->spec, &d->text);
+	if (d->node.anchor_only && !d->node.has_main_chain &&
+	    evm_address_is_zero(&d->made.contracts.gateway))
+		e = confirm_main_chain(d);
+	if (!e)
+		e = deploy_contracts(&d->made, d->node.client, &d->spec,
+				     &d->text);
 	if (!e && d->made.transactions > 0)
 		e = read_back(d);
+	if (!e && !d->node.anchor_only)
+		e = hand_over(d);
 	return e ? e
 		 : onboarding_write(&d->node, cli, &d->made, &d->limits,
 				    &d->text);
@@ -413,18 +501,18 @@ static void show_next_steps(const json_t *o)
 {
 	const json_t *contracts = json_object_get(o, "contracts");
 
-	if (json_get_flag(o, "restarted"))
-		puts("\nThe node was backed up with its new keys, and "
-		     "restarted.");
-	else if (json_object_get(o, "payer"))
-		puts("\nRestart the node, and make a backup with its new "
-		     "keys.");
-	else
+	if (json_object_get(o, "payer"))
+		onboarding_show_restart(o);
+	if (json_get_flag(o, "anchor_only") &&
+	    (json_get_number(o, "members") > 1 || !json_object_get(o, "payer")))
+		printf("\nEvery other operator runs:\nbcai-gov chain adopt "
+		       "--anchor-only --gateway %s --endpoint URL\n",
+		       json_get_text(contracts, "gateway"));
+	else if (!json_object_get(o, "payer"))
 		printf("\nEvery other operator checks the contracts and "
-		       "configures "
-		       "their node with:\nbcai-gov chain adopt --gateway %s "
-		       "--endpoint "
-		       "URL\nThen all validators restart.\n",
+		       "configures their node with:\nbcai-gov chain adopt "
+		       "--gateway %s --endpoint URL\nThen all validators "
+		       "restart.\n",
 		       json_get_text(contracts, "gateway"));
 	if (json_is_false(json_object_get(o, "module_enabled")))
 		printf("\nWhen \"chain doctor\" reports no other problem, the "
@@ -456,12 +544,14 @@ static void show(struct cli *cli, const json_t *o)
 	printf("chain       %s, %sgoverned by %s\n", show_chain_id(o),
 	       cli->dry_run ? "would be " : "",
 	       show_some(json_get_number(o, "members"), "validator"));
-	if (!json_is_object(json_object_get(o, "contracts")))
+	if (!json_is_object(json_object_get(o, "contracts")) &&
+	    !json_get_flag(o, "anchor_only"))
 		printf("token       %s\n",
 		       json_get_text(o, "token")[0] ? json_get_text(o, "token")
 		       : json_get_flag(o, "token_power")
 			       ? "a new placeholder without supply"
-			       : "a new token, whose supply goes to the payer");
+			       : "a new token, of which the payer keeps "
+				 "nothing");
 	show_contracts(o);
 	if (json_get_text(o, "trial_deposit_from")[0])
 		printf("deposit     simulated successfully from %s\n",
@@ -502,7 +592,8 @@ static int cmd_CHAIN_DEPLOY(struct cli *cli)
 	if (e)
 		code = cli_fail_code(cli, e, d->text.text);
 	else if (d->is_own)
-		code = own_node_prepare(cli, &d->members, &d->payer);
+		code = own_node_prepare(cli, !d->node.anchor_only, &d->members,
+					&d->payer);
 	else
 		code = members_take(cli, &d->members);
 	if (!code && !d->is_own)
@@ -527,9 +618,13 @@ static const struct cli_option DEPLOY_OPTIONS[] = {
 	{"endpoint", "URL", false,
 	 "RPC endpoint of the chain; also written to the configuration "
 	 "(required)"},
+	{"anchor-only", NULL, false,
+	 "Deploy contracts that only store anchors, without funds or "
+	 "safeguards. Requires a confirmation, because the first chain remains "
+	 "the main chain permanently"},
 	{"payer", "KEY", false,
-	 "Funded EVM key that pays for the deployment (required, unless the "
-	 "only validator attaches a Safe)"},
+	 "Funded EVM key that pays for the deployment (required, unless a "
+	 "validator gives --anchor-only or the only validator gives --safe)"},
 	OPTION_SIGNERS,
 	{"token", "ADDRESS", false,
 	 "Existing ERC-20 token with 18 decimals to use for stake (default: "
@@ -538,8 +633,8 @@ static const struct cli_option DEPLOY_OPTIONS[] = {
 	 "Owner of that token from which to simulate a deposit (default: the "
 	 "payer, the Safe or a recent recipient)"},
 	{"supply", "TOKENS", false,
-	 "Supply of the new token, all of which goes to the payer (default: "
-	 "1000000000)",
+	 "Supply of the new token, which backs the genesis stake; the rest "
+	 "goes to the treasury (default: 1000000000)",
 	 VALUE_NUMBER, 0, UINT64_MAX / 1000000},
 	{"safe", "ADDRESS", false,
 	 "Existing Safe from which the treasury pays, as its module (default: "
@@ -584,15 +679,16 @@ const struct cli_command COMMAND_CHAIN_DEPLOY = {
 		"the network of the node, or of --genesis. Then adds the chain "
 		"to the configuration file. Except on a local test chain (IDs "
 		"1337, 31337 and 31338), the command requires guards, a "
-		"recovery set and a limit for stake, or --no-safeguards. If it "
+		"recovery set and a limit for stake, unless it has "
+		"--anchor-only or --no-safeguards. If it "
 		"is interrupted, run it again: it reuses the contracts that "
 		"the "
 		"payer has already deployed. --dry-run makes the same checks, "
 		"including a simulated deposit of the token, and estimates the "
 		"cost. Except on a local test chain, it exits with 6 if a "
 		"treasury or gateway of another deployment is a module of the "
-		"Safe. With --safe and without --payer, it creates the only "
-		"validator's EVM keys, also in a dry run, and pays with them. "
+		"Safe. Without --payer, it creates this validator's EVM keys, "
+		"also in a dry run, and pays with them. "
 		"As root on a server with the package, it then makes a backup "
 		"and restarts the node.",
 	.options = DEPLOY_OPTIONS,

@@ -503,17 +503,13 @@ static void check_vault(struct doctor *d)
 			: "");
 }
 
-static void check_deposits(struct doctor *d)
+static void check_deposits(struct doctor *d, bool closed)
 {
-	bool is_main = json_get_flag(d->chain, "main"), closed;
-	struct err_text text = {""};
+	const bool is_main = json_get_flag(d->chain, "main");
 
 	if (!json_get_flag(d->chain, "open"))
 		return;
-	if (gateway_vault_is_closed(&closed, d->client, &d->contracts.vault,
-				    &text))
-		add_finding(d->findings, "deposits", false, "%s", text.text);
-	else if (cli_power_token(d->cli))
+	if (cli_power_token(d->cli))
 		add_finding(d->findings, "deposits", true, "%s",
 			    closed ? "none, because holders keep their tokens"
 				   : "the vault accepts deposits, but they "
@@ -576,10 +572,18 @@ static void check_safety(struct doctor *d)
 {
 	json_t *decisions = open_decisions_read(d->cli, d->chain);
 	json_t *numbers = open_decisions_numbers(decisions);
+	struct err_text text = {""};
+	bool closed = false;
+	const enum err e = gateway_vault_is_closed(&closed, d->client,
+						   &d->contracts.vault, &text);
 
 	safety_check(d->findings, d->cli, d->client, d->chain, &d->contracts,
-		     decisions ? json_string_value(numbers) : NULL);
+		     closed, decisions ? json_string_value(numbers) : NULL);
 	open_decisions_report(d->findings, decisions);
+	if (!e)
+		check_deposits(d, closed);
+	else if (json_get_flag(d->chain, "open"))
+		add_finding(d->findings, "deposits", false, "%s", text.text);
 	json_decref(numbers);
 	json_decref(decisions);
 }
@@ -627,7 +631,6 @@ static void check_chain(struct doctor *d, bool is_first)
 		check_owned(d, "vault", &d->contracts.vault);
 		check_members(d);
 		check_safety(d);
-		check_deposits(d);
 	}
 	check_rotations(d);
 	if (d->client && d->validates && is_configured)

@@ -14,8 +14,11 @@
 
 struct own_node {
 	struct cli *cli;
-	struct key_info node, chain;
-	bool is_linked;
+	const char *refusal; /* if the node may not take these steps */
+	bool must_be_alone;
+	struct key_info node, chain, payer;
+	bool is_linked, is_alone;
+	uint64_t weight;
 	struct err_text text;
 };
 
@@ -60,29 +63,35 @@ static enum err find_linked_key(struct own_node *n, const char *signer)
 		       signer, n->cli->keys);
 }
 
-static enum err take_keys(struct own_node *n, struct members *signers,
-			  const json_t *validators)
+static const json_t *own_row(struct own_node *n, const json_t *validators)
 {
-	const json_t *row = json_array_get(validators, 0);
-	struct public_key validator;
-	struct key_info payer;
-	enum err e = file_path(n->cli->keys, n->cli->data_dir, "keys");
+	struct public_key key;
+	const json_t *row;
+	size_t i;
 
-	if (e || json_array_size(validators) != 1 ||
-	    keystore_info(&n->node, n->cli->keys, NODE_KEY, &n->text) ||
-	    !json_get_key(json_object_get(row, "node_id"), &validator) ||
-	    !public_key_equal(&validator, &n->node.public_key))
-		return err_set(&n->text, ERR_USAGE,
-			       "--payer KEY is required, except in the data "
-			       "directory of a network's only validator");
+	if (file_path(n->cli->keys, n->cli->data_dir, "keys") ||
+	    keystore_info(&n->node, n->cli->keys, NODE_KEY, &n->text))
+		return NULL;
+	json_array_foreach (validators, i, row)
+		if (json_get_key(json_object_get(row, "node_id"), &key) &&
+		    public_key_equal(&key, &n->node.public_key))
+			return row;
+	return NULL;
+}
+
+static enum err take_keys(struct own_node *n, const json_t *validators)
+{
+	const json_t *row = own_row(n, validators);
+	enum err e;
+
+	n->is_alone = json_array_size(validators) == 1;
+	if (!row || (n->must_be_alone && !n->is_alone))
+		return err_set(&n->text, ERR_USAGE, "%s", n->refusal);
 	n->is_linked = json_get_flag(row, "linked");
+	n->weight = json_get_number(row, "weight");
 	e = n->is_linked ? find_linked_key(n, json_get_text(row, "address"))
 			 : find_or_create(n, CHAIN_KEY_NAME, &n->chain);
-	if (!e)
-		e = find_or_create(n, PAYER_KEY, &payer);
-	return e ? e
-		 : members_add(signers, &n->chain.address,
-			       json_get_number(row, "weight"), &n->text);
+	return e ? e : find_or_create(n, PAYER_KEY, &n->payer);
 }
 
 static int link_chain_key(struct own_node *n)
@@ -106,6 +115,7 @@ static int link_chain_key(struct own_node *n)
 	n->cli->signer = NODE_KEY;
 	n->cli->finalized = true;
 	failed = cli_transact(n->cli, &payload, &result);
+	n->is_linked = !failed;
 	if (!failed)
 		submission_add_effect("it only linked the address of this "
 				      "validator's chain key");
@@ -113,26 +123,58 @@ static int link_chain_key(struct own_node *n)
 	return failed;
 }
 
-int own_node_prepare(struct cli *cli, struct members *signers,
-		     struct evm_key **payer)
+static int create_keys(struct own_node *n)
 {
-	struct own_node n = {.cli = cli};
 	json_t *result = NULL;
-	int failed = cli_call(cli, "chain.members", NULL, &result);
+	const int failed = cli_call(n->cli, "chain.members", NULL, &result);
 
 	if (failed)
 		return failed;
 
-	const enum err e =
-		take_keys(&n, signers, json_object_get(result, "members"));
+	const enum err e = take_keys(n, json_object_get(result, "members"));
 
 	json_decref(result);
 	if (e)
-		return cli_fail_code(cli, e, n.text.text);
-	if (!cli->dry_run && !n.is_linked)
-		failed = link_chain_key(&n);
-	if (!failed && !cli->dry_run)
+		return cli_fail_code(n->cli, e, n->text.text);
+	return n->cli->dry_run || n->is_linked ? CLI_EXIT_OK
+					       : link_chain_key(n);
+}
+
+int own_node_create_keys(struct cli *cli, struct own_keys *out)
+{
+	struct own_node n = {
+		.cli = cli,
+		.refusal = "the data directory does not belong to a current "
+			   "validator; a candidate runs \"key new chain "
+			   "--evm\" and \"key new payer --evm\" instead",
+	};
+	const int failed = create_keys(&n);
+
+	*out = (struct own_keys){n.chain.address, n.payer.address, n.is_linked};
+	return failed;
+}
+
+int own_node_prepare(struct cli *cli, bool must_be_alone,
+		     struct members *signers, struct evm_key **payer)
+{
+	struct own_node n = {
+		.cli = cli,
+		.must_be_alone = must_be_alone,
+		.refusal = must_be_alone
+				   ? "--payer KEY is required, except in the "
+				     "data directory of a network's only "
+				     "validator"
+				   : "--payer KEY is required, except in the "
+				     "data directory of a validator",
+	};
+	int failed = create_keys(&n);
+
+	if (failed)
+		return failed;
+	if (!cli->dry_run || !n.is_alone)
 		failed = members_take(cli, signers);
+	else if (members_add(signers, &n.chain.address, n.weight, &n.text))
+		failed = cli_fail_code(cli, ERR_USAGE, n.text.text);
 	return failed ? failed : cli_open_evm_key(cli, PAYER_KEY, payer);
 }
 

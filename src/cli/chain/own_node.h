@@ -1,15 +1,24 @@
-/* The steps around `chain deploy` with which the only validator of a network
- * attaches a Safe: its EVM keys before, and its restart afterwards. */
+/* The steps on a validator's own node around a deployment: its EVM keys before,
+ * and its restart afterwards. */
 #ifndef BCAI_CLI_CHAIN_OWN_NODE_H
 #define BCAI_CLI_CHAIN_OWN_NODE_H
 
 #include "cli/evm/chain_members.h"
 
+struct own_keys {
+	struct evm_address signer, payer;
+	bool is_linked;
+};
+
 /* Create any missing EVM keys in the node's key directory, which replaces
- * cli->keys, and link the chain key except in a dry run. The caller frees
- * *payer. Prints any error and returns the exit code. */
-int own_node_prepare(struct cli *cli, struct members *signers,
-		     struct evm_key **payer);
+ * cli->keys, and link the chain key except in a dry run. Prints any error and
+ * returns the exit code. */
+int own_node_create_keys(struct cli *cli, struct own_keys *out);
+/* The same, and then get the gateway's signers and open the node's payer key,
+ * which the caller frees. With `must_be_alone`, refuses a network that has
+ * other validators. */
+int own_node_prepare(struct cli *cli, bool must_be_alone,
+		     struct members *signers, struct evm_key **payer);
 /* Back up the keys and restart the node. Adds a warning for a step that fails,
  * and returns false unless both succeeded. Does nothing without systemd. */
 bool own_node_restart(const struct cli *cli, json_t *warnings);

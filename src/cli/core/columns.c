@@ -315,7 +315,8 @@ static const struct {
 	 "retired_safe,keys_stolen,payer_has_code,reconcile,"
 	 "unbacked,deposits_refused,closing,closed,first_epoch,"
 	 "first_nonce,excess_backing,endpoint_warning,"
-	 "treasury_calls,contracts,payer,calls,vault,payer.needed_wei"},
+	 "treasury_calls,contracts,payer,calls,vault,payer.needed_wei,"
+	 "vault_closed,anchor_only"},
 	{CLI_COUNT, "option,name,outcome,round,total"},
 	{CLI_DELEGATES,
 	 "account,name,principals,stake,participation.voted,"

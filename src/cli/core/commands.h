@@ -193,6 +193,7 @@ enum cli_group {
 	X(KEY_LINK) \
 	X(KEY_RECOVER) \
 	X(PASS) \
+	X(CHAIN_PREPARE) \
 	X(CHAIN_DEPLOY) \
 	X(CHAIN_ADOPT) \
 	X(CHAIN_STATUS) \

@@ -497,6 +497,10 @@ static const struct doc_setting CHAINS[] = {
 	 "Time between the finalised and the latest block above which an RPC "
 	 "endpoint counts as stalled. 0 disables the limit",
 	 NULL},
+	{"anchor_only",
+	 "Whether the contracts are meant only for anchors: true or false. The "
+	 "node then advertises no treasury, until a proposal acts on the chain",
+	 NULL},
 	{NULL, NULL, NULL}};
 
 const struct doc_section DOC_SETTINGS[] = {

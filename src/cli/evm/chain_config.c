@@ -48,6 +48,8 @@ static void put_contracts(FILE *out, int indent, const struct chain_section *s)
 	}
 	fprintf(out, "%*spayer: %s\n%*sstart_block: %" PRIu64 "\n", in, "",
 		s->payer, in, "", s->start_block);
+	if (s->anchor_only)
+		fprintf(out, "%*sanchor_only: true\n", in, "");
 }
 
 void chain_section_write(FILE *out, int indent, const struct chain_section *s)

@@ -20,6 +20,7 @@ struct chain_section {
 	uint64_t finality_depth;	  /* 0: the chain says what is final */
 	const struct evm_address *assets; /* Borrowed. */
 	unsigned asset_count;
+	bool anchor_only;
 	const char *more; /* further "key: value\n" lines, or NULL; borrowed */
 };
 

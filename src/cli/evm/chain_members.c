@@ -108,7 +108,7 @@ static enum err not_fixed(const json_t *result, struct err_text *text)
 			missing = show_node(row, "node_id");
 	return err_set(text, ERR_NOT_READY,
 		       "validator %s has not linked an EVM address yet; its "
-		       "operator must run \"key link node --evm chain\"%s%s",
+		       "operator must run \"chain prepare\"%s%s",
 		       missing,
 		       json_is_string(until)
 			       ? "; the network stops waiting for it at "
@@ -139,8 +139,7 @@ static enum err take_result(struct members *m, const json_t *result,
 			e = err_set(
 				text, ERR_NOT_READY,
 				"validator %s has not linked an EVM address "
-				"yet; its operator must run \"key new chain "
-				"--evm\" and \"key link node --evm chain\"",
+				"yet; its operator must run \"chain prepare\"",
 				show_node(row, "node_id"));
 	}
 	return e;

@@ -16,8 +16,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Of a payer's transactions, how many are looked at for what it began. */
-#define LOOK_BACK     16u
 #define LOG_BLOCKS    9999u /* what most end points give at once */
 #define SECOND_BLOCKS 16u   /* at most so many are taken to share a timestamp */
 #define MICRO_TOKEN   UINT64_C(1000000000000) /* its least units */
@@ -33,12 +31,10 @@ struct work {
 	struct err_text *text;
 };
 
-static void tell(const struct work *w, const char *sentence)
+void deploy_report(const struct deploy_spec *spec, const char *sentence)
 {
-	const struct chain_teller *teller = &w->spec->teller;
-
-	if (teller->tell)
-		teller->tell(teller->context, sentence);
+	if (spec->teller.tell)
+		spec->teller.tell(spec->teller.context, sentence);
 }
 
 /* Words of a call. */
@@ -183,10 +179,13 @@ static enum err look_at_safeguards(const struct work *w, uint64_t nonce,
 	return known_code_is_safeguards(found, w->client, at, w->text);
 }
 
+/* A token whose supply has left the payer belongs to other contracts. */
 static enum err look_at_token(const struct work *w, uint64_t nonce, bool *found)
 {
 	struct evm_address *at = &w->out->contracts.token;
-	struct hash supply, decimals, wanted;
+	const struct hash payer =
+		abi_address_word(evm_key_address(w->spec->payer));
+	struct hash supply, decimals, wanted, owned;
 	enum err e;
 
 	evm_created_address(at, evm_key_address(w->spec->payer), nonce);
@@ -196,7 +195,12 @@ static enum err look_at_token(const struct work *w, uint64_t nonce, bool *found)
 		e = read_word(w, &decimals, at, "decimals()");
 	*found = !e && hash_equal(&supply, &wanted) &&
 		 decimals.b[HASH_BYTES - 1] == 18;
-	return e;
+	if (!*found)
+		return e;
+	e = chain_client_view(w->client, &owned, 1, at, "balanceOf(address)",
+			      &payer, w->text);
+	*found = !e && hash_equal(&owned, &wanted);
+	return e == ERR_CHAIN_CONTRACTS ? ERR_OK : e;
 }
 
 /* Go through the payer's latest transactions, newest first. */
@@ -208,7 +212,8 @@ static enum err find(const struct work *w, bool *found,
 	enum err e = ERR_OK;
 
 	*found = false;
-	for (uint64_t i = 1; !e && !*found && i <= next && i <= LOOK_BACK; i++)
+	for (uint64_t i = 1;
+	     !e && !*found && i <= next && i <= DEPLOY_LOOK_BACK; i++)
 		e = look(w, next - i, found);
 	return e;
 }
@@ -380,7 +385,9 @@ static enum err find_block(const struct work *w)
 				       &w->out->contracts.gateway, w->text);
 
 	if (!e && w->out->block == 0)
-		tell(w, "cannot find the deployment block through this "
+		deploy_report(
+			w->spec,
+			"cannot find the deployment block through this "
 			"endpoint; get start_block from the deployer, or the "
 			"node will scan the entire chain");
 	return e;
@@ -388,34 +395,56 @@ static enum err find_block(const struct work *w)
 
 /* ---- What is made ---- */
 
+static enum err send_next(const struct work *w, struct chain_paid *paid,
+			  const struct evm_address *to, struct bytes data)
+{
+	const struct chain_order order = {.key = w->spec->payer,
+					  .to = to,
+					  .data = data,
+					  .least_nonce = w->out->nonce,
+					  .no_later = true,
+					  .timeout_ms = w->spec->timeout_ms,
+					  .teller = w->spec->teller};
+	enum err e;
+
+	assert(data.data);
+	e = chain_client_send(w->client, paid, &order, w->text);
+	if (e)
+		return e;
+	w->out->nonce++;
+	w->out->transactions++;
+	w->out->gas += paid->gas;
+	w->out->fee_wei += paid->fee_wei;
+	return ERR_OK;
+}
+
+enum err deploy_send(struct deployment *made, struct chain_client *c,
+		     const struct deploy_spec *spec,
+		     const struct evm_address *to, struct bytes data,
+		     struct err_text *text)
+{
+	const struct work w = {c, spec, made, text};
+	struct chain_paid paid;
+
+	return send_next(&w, &paid, to, data);
+}
+
 static enum err make(const struct work *w, struct evm_address *at,
 		     struct bytes code)
 {
-	struct chain_order order = {.key = w->spec->payer,
-				    .data = code,
-				    .least_nonce = w->out->nonce,
-				    .no_later = true,
-				    .timeout_ms = w->spec->timeout_ms,
-				    .teller = w->spec->teller};
 	char said[160], address[EVM_ADDRESS_TEXT_BYTES];
 	struct chain_paid paid;
-	enum err e;
+	const enum err e = send_next(w, &paid, NULL, code);
 
-	assert(code.data);
-	e = chain_client_send(w->client, &paid, &order, w->text);
 	if (e)
 		return e;
 	*at = paid.created;
-	w->out->nonce++;
 	w->out->block = paid.block;
-	w->out->transactions++;
-	w->out->gas += paid.gas;
-	w->out->fee_wei += paid.fee_wei;
 	evm_address_format(address, at);
 	snprintf(said, sizeof(said),
 		 "  in block %" PRIu64 ", %" PRIu64 " gas, at %s", paid.block,
 		 paid.gas, address);
-	tell(w, said);
+	deploy_report(w->spec, said);
 	return ERR_OK;
 }
 
@@ -466,13 +495,13 @@ static enum err make_implementation(const struct work *w)
 	if (!evm_address_is_zero(&out->implementation))
 		return ERR_OK;
 	if (evm_address_is_zero(&out->safeguards)) {
-		tell(w, "deploying the gateway's safeguards");
+		deploy_report(w->spec, "deploying the gateway's safeguards");
 		e = make(w, &out->safeguards,
 			 chain_creation_code("GatewaySafeguards"));
 	}
 	if (e)
 		return e;
-	tell(w, "deploying the gateway's implementation");
+	deploy_report(w->spec, "deploying the gateway's implementation");
 	arena_init(&arena, DEPLOY_CODE_BYTES);
 	e = make(w, &out->implementation,
 		 deploy_gateway_code(&arena, &out->safeguards));
@@ -489,15 +518,15 @@ static enum err make_missing(const struct work *w)
 
 	arena_init(&arena, DEPLOY_CODE_BYTES);
 	if (evm_address_is_zero(&out->contracts.token)) {
-		tell(w, "deploying the token");
+		deploy_report(w->spec, "deploying the token");
 		e = make(w, &out->contracts.token,
 			 deploy_token_code(&arena, w->spec));
 	}
 	if (!e)
 		e = make_implementation(w);
 	if (!e) {
-		tell(w,
-		     "deploying the gateway, treasury, vault and parameters");
+		deploy_report(w->spec, "deploying the gateway, treasury, vault "
+				       "and parameters");
 		e = make(w, &at, deploy_contracts_code(&arena, w->spec, out));
 	}
 	if (!e)
@@ -543,7 +572,7 @@ static enum err find_or_make(const struct work *w)
 		return e;
 	if (evm_address_is_zero(&w->out->contracts.gateway))
 		return make_missing(w);
-	tell(w, "the contracts are already deployed");
+	deploy_report(w->spec, "the contracts are already deployed");
 	return find_block(w);
 }
 

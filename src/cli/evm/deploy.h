@@ -16,6 +16,8 @@
 
 #define DEPLOY_SUPPLY_TOKENS 1000000000u
 #define DEPLOY_EPOCH	     1u
+/* How many of a payer's latest transactions are searched for its contracts. */
+#define DEPLOY_LOOK_BACK 16u
 
 struct deploy_spec {
 	const struct evm_key *payer;	    /* Borrowed. */
@@ -23,7 +25,8 @@ struct deploy_spec {
 	uint32_t member_count;
 	const struct evm_address *token; /* Borrowed; NULL: make one. */
 	uint64_t supply_tokens;		 /* of a new one, for the payer */
-	uint64_t timeout_ms;		 /* of each transaction */
+	uint64_t backing;    /* micro-tokens of a new token for the vault */
+	uint64_t timeout_ms; /* of each transaction */
 	struct chain_terms terms;
 	uint64_t epoch; /* of the first signers */
 	struct chain_binding binding;
@@ -85,6 +88,14 @@ struct bytes deploy_contracts_code(struct arena *a,
 enum err deploy_contracts(struct deployment *out, struct chain_client *c,
 			  const struct deploy_spec *spec,
 			  struct err_text *text) MUST_USE;
+/* Report a step to the user. */
+void deploy_report(const struct deploy_spec *spec, const char *sentence);
+/* Call `to` with the nonce made->nonce, and add the transaction to the totals.
+ * Returns ERR_CHAIN_REFUSED if another transaction has taken that nonce. */
+enum err deploy_send(struct deployment *made, struct chain_client *c,
+		     const struct deploy_spec *spec,
+		     const struct evm_address *to, struct bytes data,
+		     struct err_text *text) MUST_USE;
 /* Like deploy_find() and deploy_contracts(), for the gateway's implementation
  * alone. They use only the payer, the timeout and the teller of `spec`. */
 enum err deploy_find_implementation(struct deployment *out,

@@ -6,6 +6,7 @@
 #include "cli/core/render.h"
 #include "cli/evm/gateway_state.h"
 #include "cli/evm/log_search.h"
+#include "cli/evm/new_token.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -453,6 +454,29 @@ static enum err add_implementation(struct planning *p)
 		 : add_estimate(p, deploy_gateway_code(&p->arena, &SAFEGUARDS));
 }
 
+/* The chain can estimate only the next call, once the contracts exist. */
+static enum err add_handover(struct planning *p)
+{
+	struct new_token_calls calls;
+	enum err e = new_token_missing(&calls, &p->arena, p->found, p->client,
+				       p->spec, p->text);
+
+	for (unsigned i = 0; !e && i < calls.count; i++) {
+		const struct new_token_call *call = &calls.list[i];
+		uint64_t gas = call->usual_gas;
+
+		if (i == 0 &&
+		    !evm_address_is_zero(&p->found->contracts.gateway))
+			e = chain_client_estimate(
+				p->client, &gas,
+				evm_key_address(p->spec->payer), &call->to,
+				call->data, p->text);
+		if (!e)
+			e = add_cost(p, gas, call->data);
+	}
+	return e;
+}
+
 /* `contracts_gas` is 0 if it was not simulated. The gas of the implementation
  * then replaces it, because both create a similar amount of code. */
 static enum err add_costs(struct planning *p, uint64_t contracts_gas)
@@ -467,7 +491,7 @@ static enum err add_costs(struct planning *p, uint64_t contracts_gas)
 			     chain_creation_code("Deployment"));
 	if (!e && evm_address_is_zero(&p->found->contracts.token))
 		e = add_estimate(p, deploy_token_code(&p->arena, p->spec));
-	return e;
+	return e ? e : add_handover(p);
 }
 
 static enum err check_payer(struct planning *p)
@@ -526,6 +550,20 @@ enum err deploy_plan(struct deploy_plan *plan, struct deployment *found,
 		e = add_costs(&p, gas);
 	if (!e)
 		e = check_payer(&p);
+	arena_fini(&p.arena);
+	return e;
+}
+
+enum err deploy_plan_handover(struct deployment *found, struct chain_client *c,
+			      const struct deploy_spec *spec,
+			      struct err_text *text)
+{
+	struct planning p = {
+		.found = found, .client = c, .spec = spec, .text = text};
+	enum err e;
+
+	arena_init(&p.arena, DEPLOY_CODE_BYTES);
+	e = add_handover(&p);
 	arena_fini(&p.arena);
 	return e;
 }

@@ -19,6 +19,10 @@ struct deploy_plan {
 enum err deploy_plan(struct deploy_plan *plan, struct deployment *found,
 		     struct chain_client *c, const struct deploy_spec *spec,
 		     struct err_text *text) MUST_USE;
+/* For contracts that exist, add the estimate of new_token_hand_over(). */
+enum err deploy_plan_handover(struct deployment *found, struct chain_client *c,
+			      const struct deploy_spec *spec,
+			      struct err_text *text) MUST_USE;
 /* Return the result of deploy_find_implementation(), with the estimated
  * transactions, gas and fee of the missing contracts. */
 enum err deploy_plan_implementation(struct deployment *out,

@@ -45,32 +45,26 @@ static bool read_params(struct governance_params *out, struct cli *cli)
 }
 
 /* A constitutional vote could repair the quorum of any other type. */
-enum err deposit_rules_check_quorum(struct cli *cli, struct err_text *text)
+static enum err check_quorum(const struct governance_params *params,
+			     struct err_text *text)
 {
-	struct governance_params params;
-
-	if (!read_params(&params, cli) ||
-	    governance_param_type(&params, TYPE_CONSTITUTIONAL,
+	if (governance_param_type(params, TYPE_CONSTITUTIONAL,
 				  PARAM_TYPE_QUORUM_BP) < PRESET_MAJORITY_BP)
 		return ERR_OK;
 	return err_set(
 		text, ERR_USAGE,
 		"decisions need a majority of all stake, so depositors who "
 		"never vote could end them; "
-		"deploy a closed vault with `chain deploy --second-chain`, "
-		"found the network "
+		"deploy with --anchor-only, or with --second-chain for a "
+		"closed vault and a treasury, found the network "
 		"with --preset tokens, or first lower the quorums by a vote");
 }
 
-enum err deposit_rules_check_weights(struct cli *cli, struct err_text *text)
+static enum err check_weights(const struct governance_params *params,
+			      struct err_text *text)
 {
-	struct governance_params params;
-
-	if (!read_params(&params, cli))
-		return ERR_OK;
 	for (uint32_t type = 1; type <= PROPOSAL_TYPES; type++)
-		if (governance_param_type(&params, type,
-					  PARAM_TYPE_MECHANISM) ==
+		if (governance_param_type(params, type, PARAM_TYPE_MECHANISM) ==
 		    MECHANISM_QUADRATIC)
 			return err_set(
 				text, ERR_USAGE,
@@ -82,4 +76,17 @@ enum err deposit_rules_check_weights(struct cli *cli, struct err_text *text)
 				"--no-safeguards",
 				proposal_type_name(type));
 	return ERR_OK;
+}
+
+enum err deposit_rules_check(struct cli *cli, bool allows_quadratic,
+			     struct err_text *text)
+{
+	struct governance_params params;
+
+	if (!read_params(&params, cli))
+		return ERR_OK;
+
+	const enum err e = check_quorum(&params, text);
+
+	return e || allows_quadratic ? e : check_weights(&params, text);
 }

@@ -5,14 +5,11 @@
 
 #include "cli/core/cli.h"
 
-/* Each reads the rules from the node, or else from the genesis, and returns
- * ERR_USAGE with the remedies. Without either source it passes. */
-
-/* Fails if depositors who never vote could make the quorum unreachable. */
-enum err deposit_rules_check_quorum(struct cli *cli,
-				    struct err_text *text) MUST_USE;
-/* Fails if a depositor gains votes by using many keys. */
-enum err deposit_rules_check_weights(struct cli *cli,
-				     struct err_text *text) MUST_USE;
+/* Returns ERR_USAGE with the remedies if depositors who never vote could make
+ * the quorum unreachable, or could gain votes by using many keys. The rules
+ * come from the node, or else from the genesis; without either, the check
+ * passes. */
+enum err deposit_rules_check(struct cli *cli, bool allows_quadratic,
+			     struct err_text *text) MUST_USE;
 
 #endif

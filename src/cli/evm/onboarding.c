@@ -6,6 +6,8 @@
 #include "cli/evm/chain_config.h"
 #include "cli/evm/endpoint_probe.h"
 #include "cli/evm/gateway.h"
+#include "cli/evm/new_token.h"
+#include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
 
 #include <inttypes.h>
@@ -28,6 +30,7 @@ enum err onboarding_take_options(struct onboarding *o, const struct cli *cli,
 		snprintf(o->config, sizeof(o->config), "%s", config);
 	else
 		e = file_path(o->config, cli->data_dir, "config.yaml");
+	o->anchor_only = cli_flag(cli, "anchor-only");
 	o->finality_depth = cli_value(cli, "finality-depth", o->finality_depth);
 	return e ? err_set(text, e, "the data directory's path is too long")
 		 : ERR_OK;
@@ -90,6 +93,7 @@ static void ask_network(struct onboarding *o, struct deploy_spec *spec,
 	json_array_foreach (chains, i, row)
 		if (json_get_number(row, "chain") == chain)
 			take_known_chain(o, spec, row);
+	o->has_main_chain = main_chain != NULL;
 	/* The first chain that opens is the main chain. */
 	spec->is_second =
 		main_chain ? json_get_number(main_chain, "chain") != chain
@@ -111,6 +115,12 @@ enum err onboarding_open(struct onboarding *o, struct deploy_spec *spec,
 		e = check_finality(o, text);
 	if (!e)
 		ask_network(o, spec, cli);
+	if (!e && o->anchor_only && spec->is_second)
+		return err_set(text, ERR_USAGE,
+			       "only the main chain stores anchors, and the "
+			       "node or %s has another main chain; use an "
+			       "endpoint of that chain",
+			       o->config);
 	return e;
 }
 
@@ -133,6 +143,49 @@ bool onboarding_begins_deposits(const struct onboarding *o,
 	       (!gateway_vault_is_closed(&was_closed, o->client,
 					 &o->known_vault, &unused) &&
 		was_closed);
+}
+
+void onboarding_take_backing(struct deploy_spec *spec, const struct cli *cli)
+{
+	const char *file = cli_option(cli, "genesis");
+	char path[FILE_PATH_BYTES] = "";
+
+	(void)!file_path(path, cli->data_dir, "genesis.json");
+	spec->backing = new_token_backing(succession_genesis_stake(
+		&spec->binding.network, file ? file : path));
+}
+
+enum err onboarding_check_anchor_only(const struct onboarding *o,
+				      const struct deploy_spec *spec,
+				      const struct chain_contracts *contracts,
+				      struct err_text *text)
+{
+	const struct chain_terms *t = &spec->terms;
+	struct hash supply;
+	const char *part;
+	enum err e;
+
+	if (!o->anchor_only)
+		return ERR_OK;
+	e = chain_client_word(o->client, &supply, &contracts->token,
+			      "totalSupply()", text);
+	if (e)
+		return e;
+	if (!spec->is_second)
+		part = "a vault that accepts deposits";
+	else if (!hash_is_zero(&supply))
+		part = "a token with a supply";
+	else if (!evm_address_is_zero(&spec->safe))
+		part = "a Safe";
+	else if (t->delay_s || t->guards.count || t->recovery.count)
+		part = "a delay, guards or a recovery set";
+	else
+		return ERR_OK;
+	return err_set(text, ERR_CHECK_FAILED,
+		       "these contracts are meant for funds, because they have "
+		       "%s; omit --anchor-only to use them, or deploy new "
+		       "contracts with another payer",
+		       part);
 }
 
 /* A pending change counts if it lowers the value. */
@@ -198,7 +251,7 @@ enum err onboarding_check_safeguards(struct onboarding *o, json_t *warnings,
 	enum err e;
 
 	o->ready = group_check(warnings, cli, o->client, &spec->terms, signers);
-	if (o->token.source)
+	if (o->token.source && !o->anchor_only)
 		check_thresholds(warnings, cli,
 				 spec->terms.delay_s && spec->terms.guards.count
 					 ? GUARDED_QUORUM_MIN_BP
@@ -247,6 +300,7 @@ enum err onboarding_write(struct onboarding *o, const struct cli *cli,
 		.start_block = d->block,
 		.finality_depth = o->finality_depth,
 		.assets = assets,
+		.anchor_only = o->anchor_only,
 	};
 
 	for (unsigned i = ASSETS_NAMED;
@@ -288,6 +342,7 @@ json_t *onboarding_value(const struct onboarding *o,
 		json_put(v, "safe", json_address(&spec->safe));
 	if (json_array_size(warnings) > 0)
 		json_put(v, "warnings", json_incref(warnings));
+	json_put_flag(v, "anchor_only", o->anchor_only);
 	return v;
 }
 
@@ -304,12 +359,29 @@ void onboarding_put_safeguards(json_t *value, const struct onboarding *o)
 	json_put(value, "modules", modules);
 }
 
+static void show_anchor_only(const json_t *value)
+{
+	const char *gateway =
+		json_get_text(json_object_get(value, "contracts"), "gateway");
+
+	if (gateway[0])
+		printf("gateway     %s\n", gateway);
+	if (json_get_text(value, "network")[0])
+		printf("network     %s\n", json_get_text(value, "network"));
+	puts("funds       none: the contracts only store anchors");
+	gateway_show_warnings(value);
+}
+
 void onboarding_show(const json_t *value)
 {
 	const char *name;
 	json_t *item;
 	size_t i;
 
+	if (json_get_flag(value, "anchor_only")) {
+		show_anchor_only(value);
+		return;
+	}
 	json_object_foreach (json_object_get(value, "contracts"), name, item)
 		printf("%-11s %s\n", name, json_string_value(item));
 	if (json_get_text(value, "safe")[0])
@@ -337,4 +409,13 @@ void onboarding_show_config(const json_t *value)
 	       json_get_flag(value, "config_changed") ? "added to   "
 						      : "already in ",
 	       json_get_text(value, "config"));
+}
+
+void onboarding_show_restart(const json_t *value)
+{
+	puts(json_get_flag(value, "restarted")
+		     ? "\nThe node was backed up with its new keys, and "
+		       "restarted."
+		     : "\nRestart the node, and make a backup with its new "
+		       "keys.");
 }

@@ -16,7 +16,9 @@ struct onboarding {
 	struct evm_address
 		known_vault; /* that the network has used on this chain */
 	uint64_t finality_depth;
-	bool added; /* the configuration was changed */
+	bool anchor_only;
+	bool has_main_chain; /* the network, on any chain */
+	bool added;	     /* the configuration was changed */
 	struct group_readiness ready;
 	struct safe_modules modules;
 };
@@ -42,7 +44,7 @@ struct onboarding {
 			"(default: the node's validator set)"                  \
 	}
 
-/* Parse --config and --finality-depth. */
+/* Parse --config, --finality-depth and --anchor-only. */
 enum err onboarding_take_options(struct onboarding *o, const struct cli *cli,
 				 struct err_text *text) MUST_USE;
 /* Connect to --endpoint and check the chain. Then set what the network expects
@@ -54,6 +56,15 @@ enum err onboarding_open(struct onboarding *o, struct deploy_spec *spec,
  */
 bool onboarding_begins_deposits(const struct onboarding *o,
 				const struct deploy_spec *spec);
+/* Set spec->backing from the genesis of spec->binding.network. It remains 0 if
+ * that genesis is unavailable. */
+void onboarding_take_backing(struct deploy_spec *spec, const struct cli *cli);
+/* With --anchor-only, return ERR_CHECK_FAILED unless the contracts that `spec`
+ * describes have a closed vault, an empty token, no Safe and no groups. */
+enum err onboarding_check_anchor_only(const struct onboarding *o,
+				      const struct deploy_spec *spec,
+				      const struct chain_contracts *contracts,
+				      struct err_text *text) MUST_USE;
 /* Whether the chain ID is one that local development chains use. */
 bool onboarding_is_test_chain(uint64_t chain);
 /* Check the policy's groups, and the modules of the Safe if there is one.
@@ -83,5 +94,7 @@ json_t *onboarding_value(const struct onboarding *o,
 void onboarding_put_safeguards(json_t *value, const struct onboarding *o);
 void onboarding_show(const json_t *value);
 void onboarding_show_config(const json_t *value);
+/* Print whether the field `restarted` is set, or else what is left to do. */
+void onboarding_show_restart(const json_t *value);
 
 #endif

@@ -25,6 +25,7 @@ struct check {
 	const struct chain_contracts *contracts;
 	struct gateway_state state;
 	const char *decisions;
+	bool vault_closed;
 	struct err_text text;
 };
 
@@ -89,13 +90,40 @@ static void report_terms(struct check *c, const struct chain_terms *t,
 	json_decref(warnings);
 }
 
+/* Contracts without funds need no safeguards. */
+static enum err check_no_funds(struct check *c)
+{
+	char digits[U256_TEXT_BYTES];
+	struct u256 wei;
+	const enum err e = chain_client_balance(
+		c->client, &wei, &c->contracts->treasury, &c->text);
+
+	if (e)
+		return e;
+	u256_format(digits, &wei);
+	if (strcmp(digits, "0") == 0)
+		add_finding(c->findings, "terms", true,
+			    "none is needed, because the contracts only store "
+			    "anchors");
+	else
+		add_finding_warning(c->findings, "terms",
+				    "the contracts are meant only for anchors, "
+				    "but their treasury has received %s, which "
+				    "no safeguard protects; pay it out by a "
+				    "proposal",
+				    show_coins(c->chain, digits));
+	return ERR_OK;
+}
+
 static enum err check_terms(struct check *c)
 {
 	struct members signers;
 	struct chain_terms t;
-	enum err e =
-		gateway_terms(&t, c->client, &c->contracts->gateway, &c->text);
+	enum err e;
 
+	if (json_get_flag(c->chain, "anchor_only") && c->vault_closed)
+		return check_no_funds(c);
+	e = gateway_terms(&t, c->client, &c->contracts->gateway, &c->text);
 	if (e == ERR_WRONG_STATE) {
 		add_finding_warning(c->findings, "terms", "%s", c->text.text);
 		return ERR_OK;
@@ -350,16 +378,11 @@ static enum err check_age(struct check *c)
 static void check_backing(struct check *c)
 {
 	const char *unbacked = json_get_text(c->chain, "unbacked");
-	struct err_text unused;
-	bool is_closed = false;
 
 	/* A vault that is being given up must not be funded, and a closed vault
 	 * cannot be. */
 	if (!json_get_number(c->chain, "unbacked") ||
-	    json_get_flag(c->chain, "closing") ||
-	    (!gateway_vault_is_closed(&is_closed, c->client,
-				      &c->contracts->vault, &unused) &&
-	     is_closed))
+	    json_get_flag(c->chain, "closing") || c->vault_closed)
 		return;
 	if (rules_protocol(c->cli) >= PROTOCOL_BACKED_STAKE)
 		add_finding_warning(c->findings, "backing",
@@ -402,7 +425,7 @@ static enum err check_stake(struct check *c)
 
 void safety_check(json_t *findings, struct cli *cli,
 		  struct chain_client *client, const json_t *chain,
-		  const struct chain_contracts *contracts,
+		  const struct chain_contracts *contracts, bool vault_closed,
 		  const char *decisions)
 {
 	static const struct {
@@ -418,6 +441,7 @@ void safety_check(json_t *findings, struct cli *cli,
 			  .client = client,
 			  .chain = chain,
 			  .contracts = contracts,
+			  .vault_closed = vault_closed,
 			  .decisions = decisions};
 
 	if (gateway_state_read(&c.state, client, &contracts->gateway,

@@ -10,6 +10,6 @@
  * names those that could still execute, and is NULL if they are unknown. */
 void safety_check(json_t *findings, struct cli *cli, struct chain_client *c,
 		  const json_t *chain, const struct chain_contracts *contracts,
-		  const char *decisions);
+		  bool vault_closed, const char *decisions);
 
 #endif

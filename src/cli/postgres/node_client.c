@@ -71,7 +71,8 @@ static enum err ask_alone(struct pipeline *a, size_t index)
 		node_client_call(a->node, a->method,
 				 json_array_get(a->questions, index), &result);
 
-	if (!e)
+	/* A withheld transaction is copied without its content. */
+	if (!e || e == ERR_WITHHELD)
 		e = a->take(a->context, index, result);
 	json_decref(result);
 	return e == ERR_UNKNOWN_ACCOUNT ? ERR_OK : e;

@@ -378,19 +378,25 @@ static const char *header_of(const struct exchange *x, const char *name)
 		       : header->value;
 }
 
-static bool take_challenge(struct transport *t, const struct exchange *x)
+static bool read_challenge(struct transport *t, const struct exchange *x)
 {
 	struct transport_site *s = &t->private_site;
 	time_t date;
 
-	if (status_of(x) != HTTP_UNAUTHORIZED ||
-	    !read_pass_parse_challenge(&s->site.genesis,
+	if (!read_pass_parse_challenge(&s->site.genesis,
 				       header_of(x, "WWW-Authenticate")) ||
 	    !take_authority(&s->site, t->base))
 		return false;
 	date = curl_getdate(header_of(x, "Date"), NULL);
 	s->ahead_ms =
 		date > 0 ? (int64_t)date * 1000 - (int64_t)clock_wall_ms() : 0;
+	return true;
+}
+
+static bool take_challenge(struct transport *t, const struct exchange *x)
+{
+	if (status_of(x) != HTTP_UNAUTHORIZED || !read_challenge(t, x))
+		return false;
 	t->is_private = true;
 	return true;
 }
@@ -413,6 +419,19 @@ static enum err sign_pass(struct transport *t, const struct secret_key *key,
 	return ERR_OK;
 }
 
+/* A public site serves a withheld transaction to a pass of its signer. If no
+ * key can be opened, the transaction remains withheld. */
+static bool try_as_signer(struct transport *t, const struct exchange *x,
+			  unsigned *attempts)
+{
+	const struct secret_key *key = NULL;
+	struct err_text unused;
+
+	return t->keys && !t->is_private && read_challenge(t, x) &&
+	       !t->keys(t->keys_context, (*attempts)++, &key, &unused) && key &&
+	       !sign_pass(t, key, &unused);
+}
+
 /* Sign a new pass if that can cure *error, and return whether to repeat the
  * request. `attempts` starts at 0 for each request. The site has not executed a
  * request that it refuses in this way. */
@@ -424,6 +443,8 @@ static bool renew_pass(struct transport *t, const struct exchange *x,
 	struct err_text text = {""};
 	enum err e;
 
+	if (error->code == ERR_WITHHELD)
+		return try_as_signer(t, x, attempts);
 	if (!t->keys ||
 	    (is_challenged ? *attempts > 0
 			   : !t->is_private || error->code != ERR_NO_ACCESS))

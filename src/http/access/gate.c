@@ -341,6 +341,23 @@ enum err gate_identify(struct request *r, struct err_text *text)
 	return e ? e : check_signature(r, text);
 }
 
+void gate_name_reader(struct request *r, enum rpc_method_id method,
+		      json_t *params)
+{
+	struct err_text unused;
+
+	json_object_del(params, PUBLIC_READER);
+	if (method != RPC_TX_GET && method != RPC_RECEIPT_GET)
+		return;
+	/* A batch must not repeat the signature check for each of its calls. */
+	if (!r->ticket.is_examined)
+		r->ticket.is_identified = r->ticket.kind != TICKET_NONE ||
+					  !gate_identify(r, &unused);
+	r->ticket.is_examined = true;
+	if (r->ticket.is_identified)
+		json_put(params, PUBLIC_READER, json_key(&r->ticket.pass.key));
+}
+
 bool gate_is_open(const struct request *r)
 {
 	return !gate_of(r)->is_private || r->ticket.kind == TICKET_READER;
@@ -400,8 +417,12 @@ static void add_challenge(struct request *r)
 
 void gate_on_reply(struct request *r)
 {
-	if (!gate_of(r)->is_private)
+	if (!gate_of(r)->is_private) {
+		/* The signer of a withheld transaction can send a pass. */
+		if (r->status == MHD_HTTP_GONE)
+			add_challenge(r);
 		return;
+	}
 	reply_header(r, "X-Robots-Tag", "noindex");
 	if (r->status == MHD_HTTP_UNAUTHORIZED ||
 	    (r->status == MHD_HTTP_FORBIDDEN && gate_of(r)->lineage.count > 0))

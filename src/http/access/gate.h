@@ -4,6 +4,7 @@
 #ifndef BCAI_HTTP_ACCESS_GATE_H
 #define BCAI_HTTP_ACCESS_GATE_H
 
+#include "admin/schema/commands.h"
 #include "http/api/calls.h"
 #include "http/access/passes.h"
 #include "crypto/lineage.h"
@@ -31,9 +32,10 @@ enum ticket_kind {
 struct ticket {
 	enum ticket_kind kind;
 	struct read_pass pass;
-	bool is_shared;		      /* see client_check_pass() */
-	uint64_t resets, revocations; /* when the request was admitted */
-	struct request *stream;	      /* set while it is in gate.streams */
+	bool is_shared;			 /* see client_check_pass() */
+	bool is_examined, is_identified; /* by gate_name_reader() */
+	uint64_t resets, revocations;	 /* when the request was admitted */
+	struct request *stream;		 /* set while it is in gate.streams */
 	ev_periodic expiry;
 	struct ticket *prev, *next;
 };
@@ -46,6 +48,11 @@ enum err gate_take_settings(struct http_server *s,
 enum err gate_serve(struct request *r, struct err_text *text) MUST_USE;
 /* Demand a valid pass, also on a public site. Its key is then in r->ticket. */
 enum err gate_identify(struct request *r, struct err_text *text) MUST_USE;
+
+/* Set PUBLIC_READER in a client's parameters if the method needs it and the
+ * request has a valid pass. Otherwise remove it. */
+void gate_name_reader(struct request *r, enum rpc_method_id method,
+		      json_t *params);
 
 /* Whether the request needs no pass, or has a valid pass. Only a route that is
  * open to everybody needs to call this. */

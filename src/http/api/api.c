@@ -36,6 +36,7 @@ enum err api_serve(struct request *r, struct err_text *text)
 		reply_error(r, ERR_HTTP_LIMIT, "too many new grants", wait_ms);
 		return ERR_OK;
 	}
+	gate_name_reader(r, method, params);
 	request_ask(r, method, params, reply_answer);
 	return ERR_OK;
 }

@@ -141,6 +141,7 @@ static void start_call(struct batch_call *c, const json_t *call, uint64_t cost)
 			.round = &client->prefix->round,
 		};
 
+		gate_name_reader(c->request, method, q.params);
 		c->waiter = (struct waiter){.done = on_outcome, .arg = c};
 		calls_ask(s->calls, &c->waiter, &q);
 		if (cost > 0 && c->waiter.has_joined)

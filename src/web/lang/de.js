@@ -318,6 +318,7 @@ const phrases = {
 	"error.parameter_out_of_bounds": "Das liegt außerhalb des erlaubten Bereichs.",
 	"error.proposal_rate_limited": "Sie haben das Limit für diese Aktion erreicht. Versuchen Sie es später erneut.",
 	"error.pruned": "Dieser Server speichert den Eintrag nicht mehr. Fragen Sie nach einem Archiv.",
+	"error.withheld": "Diese Transaktion ist endgültig, enthält aber einen entfernten Namen. Nur wer sie signiert hat, kann sie lesen.",
 	"error.stake_unbacked": "Der Tresor hat keine Token für diesen Anteil. Heben Sie weniger ab oder warten Sie, bis der Tresor gefüllt ist.",
 	"error.replay": "Eine frühere Anfrage von Ihnen wurde ausgeführt, möglicherweise dieselbe. Prüfen Sie das, bevor Sie sie erneut senden.",
 	"error.timeout": "Der Server hat nicht rechtzeitig geantwortet. Ihre Anfrage kann trotzdem noch ausgeführt werden. Sie können sie von dieser Seite aus gefahrlos erneut senden.",

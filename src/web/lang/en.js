@@ -317,6 +317,7 @@ const phrases = {
 	"error.parameter_out_of_bounds": "This is outside the allowed range.",
 	"error.proposal_rate_limited": "You have reached the limit for this action. Try again later.",
 	"error.pruned": "This server no longer stores that record. Ask for an archive.",
+	"error.withheld": "This transaction is final, but contains a removed name. Only its signer can read it.",
 	"error.stake_unbacked": "The vault has no tokens for this stake. Withdraw less, or wait until the vault is funded.",
 	"error.replay": "An earlier request of yours has gone through, and may be the same as this one. Check before you send it again.",
 	"error.timeout": "The server did not respond in time. Your request may still go through. It is safe to send it again from this page.",

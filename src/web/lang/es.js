@@ -318,6 +318,7 @@ const phrases = {
 	"error.parameter_out_of_bounds": "Está fuera del intervalo permitido.",
 	"error.proposal_rate_limited": "Ha alcanzado el límite por ahora. Reinténtelo más tarde.",
 	"error.pruned": "Este servidor ya no guarda ese registro. Pregunte por un archivo.",
+	"error.withheld": "Esta transacción es definitiva, pero contiene un nombre eliminado. Solo quien la firmó puede leerla.",
 	"error.stake_unbacked": "La bóveda no tiene tokens para esta participación. Retire menos o espere a que tenga fondos.",
 	"error.replay": "Una solicitud suya anterior ya se completó y puede ser esta misma. Compruébelo antes de reenviarla.",
 	"error.timeout": "El servidor no respondió a tiempo. Su solicitud aún puede completarse. Puede reenviarla sin riesgo desde esta página.",

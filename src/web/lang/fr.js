@@ -318,6 +318,7 @@ const phrases = {
 	"error.parameter_out_of_bounds": "C’est hors de la plage autorisée.",
 	"error.proposal_rate_limited": "Vous avez atteint la limite pour l’instant. Réessayez plus tard.",
 	"error.pruned": "Ce serveur ne conserve plus cette donnée. Demandez une archive.",
+	"error.withheld": "Cette transaction est définitive, mais contient un nom supprimé. Seul son signataire peut la lire.",
 	"error.stake_unbacked": "Le coffre n’a pas de jetons pour cette participation. Retirez moins ou attendez qu’il soit approvisionné.",
 	"error.replay": "Une de vos demandes précédentes a abouti, peut-être la même. Vérifiez avant de la renvoyer.",
 	"error.timeout": "Le serveur n’a pas répondu à temps. Votre demande peut encore aboutir. Vous pouvez la renvoyer sans risque depuis cette page.",

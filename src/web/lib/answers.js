@@ -105,7 +105,7 @@
 /** @typedef {{chain: string, safe?: string, frozen_since_ms?: string,
  *	contracts: {token: string, vault: string, parameters: string,
  *	gateway: string, treasury: string} | null,
- *	handover_from_ms?: string, deposits_refused?: string,
+ *	handover_from_ms?: string, deposits_refused?: string, anchor_only?: boolean,
  *	keys_stolen?: boolean, closing?: boolean, closed?: boolean}} ChainStatus */
 /** @import { SimulatedCall } from "../protocol/call-defaults.js" */
 

@@ -58,7 +58,7 @@ export async function loadFeatures(ask) {
 		ask("chain.status"),
 		features.register ? null : ask("registrars.get"),
 	]);
-	features.chains = chains.length > 0;
+	features.chains = chains.some((chain) => !chain.anchor_only);
 	features.wallet = features.tokens && features.stake && features.chains;
 	// Forfeited deposits go to the treasury, even without a chain.
 	features.treasury = features.chains || (features.tokens && features.stake);

@@ -10,6 +10,7 @@ const HOUR_MS = 3600000;
 const PASS_HOURS = 6;
 const UNAUTHORISED = 401;
 const FORBIDDEN = 403;
+const GONE = 410;
 const CHALLENGE = /bcai-pass genesis="([0-9a-f]{64})"(?:, predecessors="([0-9a-f ]+)")?/;
 
 /** Whether a members-only site has refused a request. @param {unknown} error */
@@ -101,9 +102,10 @@ export class Access {
 				throw new CheckFailed("network", "the node belongs to another network");
 			this.predecessors = this.presented.predecessors;
 		}
-		if (status === FORBIDDEN) {
+		if (status === FORBIDDEN || status === GONE) {
 			const answer = await response.clone().json().catch(() => null);
-			return this.isPrivate && answer?.error?.data?.name === "not_a_member";
+			// A public site serves a withheld transaction to a pass of its signer.
+			return answer?.error?.data?.name === (this.isPrivate ? "not_a_member" : "withheld");
 		}
 		if (status !== UNAUTHORISED || !genesisHash)
 			return false;
@@ -142,7 +144,7 @@ export class Access {
 			if (await this.#needsPass(response))
 				continue;
 			// The key may have been changed in the meantime.
-			if (passes === this.passes)
+			if (passes === this.passes && this.isPrivate)
 				this.pass = pass;
 			break;
 		}

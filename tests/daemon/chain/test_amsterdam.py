@@ -49,6 +49,7 @@ class Dao:
         self.place = ["--endpoint", point.url, "--config", str(self.config)]
         self.deploy = ["chain", "deploy", "--payer", "deployer", "--safe", self.safe, "--delay", "1h",
                        "--limit", "coin=1coins", "--limit", "token=1tokens", "--limit", "stake=0",
+                       "--data-dir", self.node.folder,
                        *self.place]
 
     def run(self, *words: str) -> Any:
@@ -132,11 +133,12 @@ def start(context: Context) -> Iterator[Dao]:
 def test_amsterdam_deployment(context: Context) -> None:
     """An interrupted deployment completes, and its vault accepts a deposit."""
     with start(context) as dao:
-        dao.connect(dao.run_interrupted(dao.deploy, dao.deployer, 4)["contracts"]["gateway"])
+        dao.connect(dao.run_interrupted(dao.deploy, dao.deployer, 7)["contracts"]["gateway"])
         dao.run("key", "new", "saver")
-        unbacked = int(dao.node.rpc("chain.status")[0]["unbacked"]) // 10 ** 6
-        for account, tokens in (("none", unbacked), ("saver", 50)):
-            dao.run("--yes", "stake", "deposit", account, str(tokens), "--from", "deployer")
+        token = dao.node.rpc("chain.status")[0]["contracts"]["token"]
+        execute_as_safe(dao.chain, dao.safe, ACCOUNTS[0], token,
+                        dao.chain.cast("calldata", "transfer(address,uint256)", dao.deployer, 50 * COIN))
+        dao.run("--yes", "stake", "deposit", "saver", "50", "--from", "deployer")
         wait_stake(dao.node, "saver", 50)
 
 

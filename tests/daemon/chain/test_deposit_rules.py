@@ -6,7 +6,7 @@ import pytest
 
 from lib.anvil import ACCOUNTS, KEYS, Anvil
 from lib.assertions import expect_in
-from lib.community import CHAIN_ID, PARAMS, Community
+from lib.community import CHAIN_ID, SmallNetwork
 from lib.evm import COIN
 from lib.inputs import FIRST_ACCOUNT, people, save
 
@@ -46,13 +46,6 @@ def test_unsafe_rules_refuse_deposits(context, anvil):
     found("tokens", "--preset", "tokens")("--dry-run", expect=0)
     found("club", "--preset", "members", "--param", "constitutional.quorum_bp=60%")(
         "--dry-run", expect=0)
-
-
-class SmallNetwork(Community):
-    def make_genesis(self, path, params=()):
-        words = [word for param in (*PARAMS, *params) for word in ("--param", param)]
-        return self.cli("genesis", "make", self.entries, "--accounts", self.accounts, "--file", path,
-                        *words, expect=0).data
 
 
 @pytest.mark.slow

@@ -96,12 +96,9 @@ def test_drill_four_operators_deploy(context):
     expect_in("restart the node", net.operators[0].run("bcai-gov chain doctor", code=1))
     for output in net.adopt():
         expect_in(agreed, output)
-    reference.section("Output of `chain doctor`").expect_example(net.back_stake())
-    expect_in("was not confirmed", net.operators[0].run(
-        f"bcai-gov stake deposit none {STAKE} --from deployer", code=3))
+    reference.section("Output of `chain doctor`").expect_example(net.check_tokens())
     expect("the vault's tokens", net.chain.tokens(net.chain.vault), STAKE * COIN)
     net.fund_treasury()
-    expect("the deployer's tokens", net.chain.tokens(net.values["DEPLOYER"]), 0)
 
     net.pay(FRIEND, COIN)
     large = net.decide("treasury", f"transfer {CHAIN_ID} coin {FRIEND} 50e18")
@@ -326,7 +323,7 @@ def test_drill_token_and_safe(context):
         deployed = step.run(deployer, "chain deploy", *options, without="--dry-run")
         net.take_contracts(deployed)
     net.adopt()
-    net.back_stake(code=CHECK_FAILED)
+    net.back_stake()
 
     with staking.section("Let the members deposit") as step:
         step.run(net.members, "key new")

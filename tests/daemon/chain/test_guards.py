@@ -321,9 +321,9 @@ def test_guards_deployment_checks(context):
         node.cli(*real, "--no-safeguards", expect=0)
     expect_in("capacity", node.cli(*words("--supply", str(10 ** 12), "--dry-run"),
                                    expect=0).data["warnings"][0])
-    small = plain(world.net, *words("--supply", "1000", "--dry-run"))
-    expect_in("cannot back the genesis stake", small)
-    expect_in("a new token", small)
+    refuses(node.cli, [(words("--supply", "1000", "--data-dir", str(node.folder)), USAGE,
+                        "cannot back the genesis stake")])
+    expect_in("a new token", plain(world.net, *words("--dry-run")))
     expect_in("of any network", world.net.cli(*words(
         "--dry-run", "--data-dir", str(world.folder), "--genesis-hash", SUCCESSOR),
         expect=0).data["warnings"][0])

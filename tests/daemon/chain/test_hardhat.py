@@ -63,19 +63,19 @@ def test_hardhat(context):
         keys = ["--keys", os.path.join(node.folder, "keys")]
         node.cli(*keys, "key", "new", "chain", "--evm", expect=0)
         fund(node.cli(*keys, "key", "new", "payer", "--evm", expect=0).data["address"])
-        fund(node.cli("key", "new", "deployer", "--evm", expect=0).data["address"])
+        deployer = node.cli("key", "new", "deployer", "--evm", expect=0).data["address"]
+        fund(deployer)
         node.cli(*keys, "key", "link", "node", "--evm", "chain", expect=0)
         wait_until("the signers are fixed", 60, lambda: node.rpc("chain.members")["fixed"])
-        made = node.cli("chain", "deploy", "--endpoint", url, "--payer", "deployer", "--config",
-                        os.path.join(node.folder, "config.yaml"), expect=0, timeout=180).data
+        made = node.cli("chain", "deploy", "--endpoint", url, "--payer", "deployer", "--data-dir",
+                        node.folder, expect=0, timeout=180).data
         use(node, stagger_ms=1000, max_block_age_ms=60000)
         wait_status(node, "the chain is open", lambda row: row["open"] and row["vault"])
 
         node.cli("key", "new", "saver", expect=0)
-        for account, tokens in (("none", int(node.rpc("chain.status")[0]["unbacked"]) // 10 ** 6),
-                                ("saver", 50)):
-            node.cli("--yes", "stake", "deposit", account, str(tokens), "--from", "deployer",
-                     expect=0, timeout=180)
+        decide(net, [("treasury", "Tokens", [
+            f"transfer 31337 {made['contracts']['token']} {deployer} 50e18"])])
+        node.cli("--yes", "stake", "deposit", "saver", "50", "--from", "deployer", expect=0, timeout=180)
         wait_stake(node, "saver", 50)
 
         fund(made["contracts"]["treasury"])

@@ -329,16 +329,15 @@ def deploy_for_others(context, node, chain, payer):
         ([*words, "--members", write("twice.csv", f"{FRIEND},30\n" * 2)], 3,
          "twice.csv:2: 0x"),
     ])
-    made = node.cli(*words, "--members", members, "--supply", "5000",
+    made = node.cli(*words, "--members", members, "--supply", "5000", "--second-chain",
                     expect=0).data
     packed = "".join(f"{int(address, 16):040x}{weight:024x}" for
                      address, weight in sorted([(FRIEND, 30), (OTHER, 70)]))
     expect("members", (made["members"], chain.call(
         made["contracts"]["gateway"], "membersHash()(bytes32)")),
         (2, chain.keccak("0x" + packed)))
-    expect("whose tokens", chain.call(
-        made["contracts"]["token"], "balanceOf(address)(uint256)", payer),
-        5000 * COIN)
+    expect("whose tokens", [chain.call(made["contracts"]["token"], "balanceOf(address)(uint256)", at)
+                            for at in (payer, made["contracts"]["treasury"])], [0, 5000 * COIN])
 
 
 def test_mainchain_deploy(context):

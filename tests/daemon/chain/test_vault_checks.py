@@ -4,7 +4,7 @@ import contextlib
 
 import pytest
 
-from lib.anvil import Anvil
+from lib.anvil import ACCOUNTS, Anvil
 from lib.assertions import expect, expect_in
 from lib.chain_network import verified_network, wait_final, wait_stake, wait_status
 from lib.daemon_log import expect_logged
@@ -14,6 +14,7 @@ from lib.network import wait_until
 from lib.output import plain
 from lib.providers import use
 from lib.relaying import make_keys, pay, status
+from lib.released_contracts import creation_code
 from lib.safeguards import chain_health, send_as
 
 pytestmark = pytest.mark.idle
@@ -108,8 +109,12 @@ def test_unbacked_stake_fails_health_before_version_9(context):
     with contextlib.closing(Anvil(context.folder, block_s=0.5)) as chain:
         keys = make_keys(chain, node)
         node.cli(*keys, "key", "link", "node", "--evm", "chain", expect=0)
+        tx = chain.send(**{"from": ACCOUNTS[0], "data": creation_code("GovernanceToken") +
+                           f"{ACCOUNTS[0][2:]:0>64}{10 * COIN:064x}"})
+        token = wait_until("the token exists", 30,
+                           lambda: chain.rpc("eth_getTransactionReceipt", tx))["contractAddress"]
         node.cli(*keys, "--data-dir", node.folder, "chain", "deploy", "--endpoint", chain.url,
-                 "--payer", "payer", expect=0)
+                 "--payer", "payer", "--token", token, expect=0)
         use(node, stagger_ms=500)
         row = wait_status(node, "the chain is open", lambda row: row["open"])
         expect("whether stake is unbacked", int(row["unbacked"]) > 0, True)

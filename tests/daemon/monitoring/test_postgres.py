@@ -243,6 +243,20 @@ def test_postgres_tables(context):
 
 
 @pytest.mark.slow
+def test_postgres_withheld(context):
+    """An export over HTTP copies a transaction with a removed name without its content."""
+    club = cooperative(context, settings=["http.access=public"])
+    club.members("name", "Benedikt Olsen", "--as", "ben")
+    club.members("name", "--remove", "--as", "ben")
+    with Postgres(context.folder) as pg:
+        club.net.cli("--node", club.net.up["nodes"][0]["http"], "--genesis-hash",
+                     club.node.status()["genesis_hash"], *EXPORT, "--once",
+                     "--timeout", "120", expect=0, environment={"HOME": context.folder})
+        expect("kinds", pg.rows("SELECT kind FROM transactions ORDER BY height"),
+               [[None], ["set_name"]])
+
+
+@pytest.mark.slow
 def test_postgres_members(context):
     """The export reflects accepted, withdrawn and expired invitations, a
     replaced key and an exclusion."""
