@@ -1,5 +1,6 @@
 noinst_LIBRARIES += libbridge.a
 libbridge_a_SOURCES = \
+	src/bridge/anchor_watch.c src/bridge/anchor_watch.h \
 	src/bridge/balances.c src/bridge/balances.h \
 	src/bridge/balance_trace.c src/bridge/balance_trace.h \
 	src/bridge/batch_order.c src/bridge/batch_order.h \

@@ -158,11 +158,22 @@ static void say_problem(char out[ERR_TEXT_BYTES], const struct bridge_chain *c)
 	memcpy(out, text.text, ERR_TEXT_BYTES);
 }
 
+/* Whether an entry without contracts has a purpose. A node that is catching up
+ * may not have reached the opening of the main chain. */
+static bool is_endpoint_used(const struct bridge_chain *c)
+{
+	const struct bridge_host *host = &c->main->host;
+	const struct power_work *power = c->main->power;
+
+	return (power && power->chain == c) ||
+	       (!host->is_validator(host->context) &&
+		(anchor_watch_covers(c) || !host->is_in_sync(host->context)));
+}
+
 /* Without contracts, the only routine calls are the polls of the endpoints. */
 static void show_endpoints(struct admin_chain *out,
 			   const struct bridge_chain *c)
 {
-	const struct power_work *power = c->main->power;
 	struct err_text text = c->contract_check.problem;
 	struct endpoint_report r;
 
@@ -171,7 +182,7 @@ static void show_endpoints(struct admin_chain *out,
 	if (!out->reachable && r.count > 0 && r.endpoint[0].fails)
 		err_set(&text, ERR_CHAIN_UNREACHABLE, "RPC endpoint 1 %s",
 			r.endpoint[0].why.text);
-	else if (!text.text[0] && (!power || power->chain != c))
+	else if (!text.text[0] && !is_endpoint_used(c))
 		err_set(&text, ERR_CONFIG,
 			"the chain is not used: its entry in main_chain has no "
 			"contracts, and voting power does not come from it");
@@ -398,6 +409,8 @@ size_t mainchain_health(const struct mainchain *m, struct admin_check *out,
 	}
 	for (unsigned i = 0; m && i < m->count && count < max; i++)
 		count += safe_watch_health(&out[count], &m->clients[i]);
+	for (unsigned i = 0; m && i < m->count && count < max; i++)
+		count += anchor_watch_health(&out[count], &m->clients[i]);
 	if (count < max && m->power)
 		power_work_health(m->power, &out[count++]);
 	if (count < max && unloaded_health(m, &out[count]))
@@ -427,6 +440,7 @@ static void measure_client(struct readings *out, size_t i,
 				(seen.problem[0] || vault_differs(c) ||
 				 !evm_address_is_zero(&seen.retired_module)));
 	endpoint_check_measure(c, i, out);
+	anchor_watch_measure(out, c);
 	/* A node that has not read the events must not report "all is well". */
 	if (client_is_open(c)) {
 		if (seen.keys_stolen || c->handed != 0)

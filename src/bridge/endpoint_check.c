@@ -63,7 +63,8 @@ bool endpoint_check_problem(const struct bridge_chain *c, struct err_text *text)
 		r.best + 1, r.endpoint[r.best].why.text,
 		config_chain_has_contracts(c->config)
 			? "misses new deposits and thefts"
-			: "cannot take a new reading of the token");
+		: c->main->power ? "cannot take a new reading of the token"
+				 : "misses new anchors");
 	return true;
 }
 

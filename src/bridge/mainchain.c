@@ -89,6 +89,7 @@ void mainchain_poll(struct mainchain *m)
 		if (c->contract_check.was_open && !client_is_open(c))
 			forget_contracts(c);
 		endpoint_check_poll(c);
+		anchor_watch_poll(c);
 		rotations_sign(c);
 		contract_check_look(c);
 		safe_watch_poll(c);
@@ -321,6 +322,7 @@ static void close_client(struct bridge_chain *c)
 	waiting_free(c);
 	chain_sender_close(&c->sender);
 	endpoint_watch_free(&c->endpoints);
+	anchor_watch_free(&c->anchors);
 	if (c->rpc)
 		chain_rpc_free(&c->rpc);
 	shared_reads_fini(c);

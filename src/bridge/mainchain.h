@@ -9,6 +9,7 @@
 #include "base/error.h"
 #include "base/files.h"
 #include "base/lasting.h"
+#include "bridge/anchor_watch.h"
 #include "bridge/binding.h"
 #include "bridge/contract_check.h"
 #include "bridge/counters.h"
@@ -42,6 +43,7 @@ struct bridge_chain {
 	struct chain_rpc *rpc;
 	struct endpoint_watch *endpoints; /* NULL before the first poll */
 	bool endpoint_warned;
+	struct anchor_watch *anchors; /* NULL except on the open main chain */
 	struct chain_sender *sender; /* these two once contract_check is good */
 	struct chain_follower *follower; /* and the chain is open */
 	struct err_text unsent; /* why there is no sender; empty: no problem */

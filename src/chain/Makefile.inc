@@ -2,6 +2,8 @@
 noinst_LIBRARIES += libchain.a
 libchain_a_SOURCES =
 libchain_a_SOURCES += src/chain/abi.c src/chain/abi.h
+libchain_a_SOURCES += src/chain/anchor_check.c src/chain/anchor_check.h
+libchain_a_SOURCES += src/chain/anchor_log.c src/chain/anchor_log.h
 libchain_a_SOURCES += src/chain/answer.c src/chain/answer.h
 libchain_a_SOURCES += src/chain/artefacts.h
 libchain_a_SOURCES += src/chain/batch_input.c src/chain/batch_input.h

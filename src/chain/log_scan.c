@@ -25,7 +25,8 @@ void log_scan_init(struct log_scan *s, const struct log_query *query,
 {
 	*s = (struct log_scan){
 		.query = *query,
-		.event = {INITIALIZED, query->event[0], query->event[1]},
+		.event = {INITIALIZED, query->event[0], query->event[1],
+			  query->event[2]},
 		.head = head,
 	};
 	if (query->blocks > 0 && query->blocks <= head)

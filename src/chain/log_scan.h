@@ -11,7 +11,7 @@
 #include "base/error.h"
 #include "chain/logs.h"
 
-#define LOG_SCAN_EVENTS	  2u
+#define LOG_SCAN_EVENTS	  3u
 #define LOG_SCAN_LOGS_MAX 100000u
 
 struct log_query {

@@ -2,6 +2,7 @@
 noinst_LIBRARIES += libcli.a
 libcli_a_SOURCES = \
 	src/cli/chain/anchor.c src/cli/chain/anchor.h \
+	src/cli/chain/anchor_history.c src/cli/chain/anchor_history.h \
 	src/cli/chain/anchor_verify.c \
 	src/cli/chain/chain.c \
 	src/cli/chain/chain_adopt.c \
@@ -103,6 +104,7 @@ libcli_a_SOURCES = \
 	src/cli/evm/guards_requests.c src/cli/evm/guards_requests.h \
 	src/cli/evm/known_code.c src/cli/evm/known_code.h \
 	src/cli/evm/limits_spec.c src/cli/evm/limits_spec.h \
+	src/cli/evm/anchor_search.c src/cli/evm/anchor_search.h \
 	src/cli/evm/log_search.c src/cli/evm/log_search.h \
 	src/cli/evm/deposit_rules.c src/cli/evm/deposit_rules.h \
 	src/cli/evm/onboarding.c src/cli/evm/onboarding.h \

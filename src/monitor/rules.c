@@ -609,6 +609,34 @@ static const struct rule RULES[RULE_COUNT] = {
 	.wake = "Page immediately. Also alert the gateway guards, who can "
 		"freeze the gateway.",
 },
+[RULE_ANCHOR_CONTRADICTED] = {
+	"AnchorContradicted", SEVERITY_CRITICAL,
+	.when = {METRIC_ANCHOR_CONTRADICTED, TEST_ABOVE, 0},
+	.summary = "This node's history contradicts an anchor on the main "
+		"chain.",
+	.voters = "Ballots and results may have been removed or replaced.",
+	.command = "bcai-gov anchor verify",
+	.then = "The output names the anchor. Either the validators have "
+		"rolled back the network without recording a gap, or the "
+		"anchor was signed with [stolen "
+		"keys](guide/safeguards.md#when-keys-are-stolen). Keep all "
+		"backups and receipts, and follow [Verify the "
+		"history](operations/anchors.md#after-a-contradiction).",
+	.wake = "Page immediately, and notify the other operators.",
+},
+[RULE_ANCHOR_OVERDUE] = {
+	"AnchorOverdue", SEVERITY_WARNING,
+	.when = {METRIC_ANCHOR_OVERDUE, TEST_ABOVE, 0},
+	.summary = "An anchor has not reached the main chain for more than "
+		"an hour.",
+	.voters = "Voting continues, but a rollback of the latest results "
+		"would leave no evidence on the main chain.",
+	.command = "bcai-gov anchor list",
+	.then = "Run `bcai-gov chain doctor` on the validators. The usual "
+		"causes are payers without funds, fees above `fee_cap_gwei`, "
+		"a frozen gateway, and a stale RPC endpoint of this node.",
+	.wake = "Contact the validators' operators by the next working day.",
+},
 [RULE_GATEWAY_FROZEN] = {
 	"GatewayFrozen", SEVERITY_WARNING,
 	.when = {METRIC_CHAIN_FROZEN, TEST_ABOVE, 0},

@@ -437,6 +437,16 @@
 	  CHAIN, \
 	  "1 while a deposit into the main chain's vault would be unsafe. " \
 	  "Instead of 0, it is absent until the node has verified the vault.") \
+	X(ANCHOR_AGE, "bcai_anchor_age_seconds", GAUGE, SECONDS, NONE, \
+	  "Age of the newest anchor on the main chain that matches this " \
+	  "node's history. Absent without an anchor or an RPC endpoint.") \
+	X(ANCHOR_CONTRADICTED, "bcai_anchor_contradicted", GAUGE, FLAG, NONE, \
+	  "1 while this node's history contradicts an anchor on the main " \
+	  "chain, unless a recorded gap or dropAnchor acknowledges that. " \
+	  "Instead of 0, it is absent until all anchors are compared.") \
+	X(ANCHOR_OVERDUE, "bcai_anchor_overdue", GAUGE, FLAG, NONE, \
+	  "1 while the gateway lacks an anchor that the ledger made more " \
+	  "than an hour ago.") \
 	X(CHAIN_LAG, "bcai_chain_lag_blocks", GAUGE, NONE, CHAIN, \
 	  "Number of finalised blocks of the chain whose events this node " \
 	  "has not read yet.") \

@@ -1,5 +1,6 @@
 noinst_LIBRARIES += libstatesync.a
 libstatesync_a_SOURCES = \
+	src/statesync/anchor_audit.c \
 	src/statesync/chain_anchor.c \
 	src/statesync/download.c \
 	src/statesync/epoch_proofs.c src/statesync/epoch_proofs.h \

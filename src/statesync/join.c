@@ -28,6 +28,9 @@ static enum err take(struct join_peers *s, struct snapshot_file **file,
 	if (!offers_prove(s, by,
 			  head->header.epoch + block_seals(&head->header)))
 		return ERR_NO_SOURCE;
+	e = s->order->anchors ? anchor_audit(s, *file, by, text) : ERR_OK;
+	if (e || s->order->compare_only)
+		return e;
 	s->result->checkpoint = head->certificate.checkpoint;
 	s->result->bytes = head->bytes;
 	s->result->chunks = head->count;
@@ -91,7 +94,8 @@ static enum err run_rounds(struct join_peers *s, struct snapshot_file **file,
 		if (!e && !by)
 			return without_offer(s, begun, text);
 		s->result->compared = e == ERR_OK;
-		if (e || s->order->compare_only)
+		if (e || (s->order->compare_only &&
+			  (!s->order->anchors || by->offer.height == 0)))
 			return e;
 		e = take(s, file, by, text);
 	}
@@ -115,7 +119,8 @@ enum err join_run(struct join_result *out, const struct join_order *order,
 		file = NULL;
 	if (!e)
 		e = join_peers_open(&s, out, order, text);
-	if (!e && (!order->compare_only || order->witness_count > 0))
+	if (!e && (!order->compare_only || order->witness_count > 0 ||
+		   order->anchors))
 		e = run_rounds(s, &file, text);
 	if (!e && order->needs_all_blocks)
 		e = full_history_check(s, text);

@@ -6,6 +6,7 @@
 #ifndef BCAI_STATESYNC_JOIN_H
 #define BCAI_STATESYNC_JOIN_H
 
+#include "chain/anchor_check.h"
 #include "config/config.h"
 #include "db/join_stage.h"
 #include "ledger/checkpoint.h"
@@ -44,7 +45,14 @@ struct join_order {
 	const char *book_path; /* may be NULL */
 	struct join_witness witnesses[JOIN_WITNESSES_MAX];
 	size_t witness_count;
-	bool compare_only;     /* with the witnesses; nothing is fetched */
+	/* All anchors of the main chain, to compare with the state; or NULL. */
+	struct anchor_log *anchors;
+	bool needs_all_anchors; /* fail unless all can be compared */
+	/* The newest anchor is not among the witnesses, because it may be lost.
+	 * Fail unless the history acknowledges a loss. */
+	bool expects_loss;
+	bool accepts_loss;
+	bool compare_only;     /* with the witnesses; nothing is installed */
 	bool needs_all_blocks; /* fail unless the peers have them */
 	bool may_replay;   /* without comparison, if no peer has a snapshot */
 	bool no_strangers; /* only validators and `peers` are dialled */
@@ -65,7 +73,17 @@ struct join_peer {
 	struct err_text fault; /* "" for none */
 };
 
+/* The comparison of the state with join_order.anchors. */
+struct join_audit {
+	bool is_done;
+	bool needs_consent; /* the join has failed only for lack of accepts_loss
+			     */
+	enum anchor_verdict verdict;
+	struct err_text text;
+};
+
 struct join_result {
+	struct join_audit audit;
 	struct checkpoint checkpoint; /* of height 0: no peer has a snapshot */
 	bool compared;		      /* with all witnesses */
 	bool connected;		      /* to any peer; also set after an error */
@@ -83,6 +101,7 @@ struct join_result {
  *
  *   ERR_CHECK_FAILED  peers contradict a trusted checkpoint or each other, or
  *                     cannot be compared with it; `text` names the peers
+ *   ERR_NOT_PROVEN    with needs_all_anchors or expects_loss only
  *   ERR_NO_SOURCE     no remaining peer can supply the missing data
  *   ERR_PRUNED, ERR_TIMEOUT  with needs_all_blocks only
  *   ERR_PEER_ADDRESS, ERR_DISK_FULL, ERR_IO */

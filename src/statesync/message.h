@@ -11,6 +11,7 @@ enum snapshot_topic {
 	SNAPSHOT_CHUNK = 4,
 	SNAPSHOT_CHECKPOINT = 5,
 	SNAPSHOT_HEADERS = 6,
+	SNAPSHOT_ANCHOR_PAGE = 7,
 };
 
 enum snapshot_status {
@@ -22,7 +23,7 @@ enum snapshot_status {
 /* A request. The response repeats it, followed by a status and the data. */
 struct snapshot_question {
 	uint8_t topic;
-	uint64_t number; /* a height, or an epoch */
+	uint64_t number; /* a height, an epoch or a page */
 	uint32_t index;	 /* of a chunk, or of a part of the head */
 };
 #define SNAPSHOT_QUESTION_BYTES 13u

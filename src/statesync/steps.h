@@ -27,6 +27,12 @@ enum err witness_compare(struct join_peers *s, struct join_source *p,
 enum err download(struct join_peers *s, struct snapshot_file **file,
 		  const struct join_source *by, struct err_text *text) MUST_USE;
 
+/* Compare a complete snapshot with the order's anchors, and set the result's
+ * `audit`. Returns ERR_CHECK_FAILED or ERR_NOT_PROVEN unless the order accepts
+ * the verdict. */
+enum err anchor_audit(struct join_peers *s, const struct snapshot_file *file,
+		      struct join_source *by, struct err_text *text) MUST_USE;
+
 /* Create the store from a complete snapshot, and publish the snapshot file.
  * Returns ERR_NO_SOURCE if the state contradicts the epochs that `by` has
  * proven. */

@@ -126,6 +126,7 @@ static bool concerns_ledger(const struct admin_check *row)
 {
 	return strcmp(row->name, "validators") == 0 ||
 	       strcmp(row->name, "trustees") == 0 ||
+	       strcmp(row->name, "anchors") == 0 ||
 	       strstr(row->text, "is not backed by the vault") ||
 	       strcmp(row->name, "evidence") == 0;
 }

@@ -127,6 +127,7 @@ UNIT_CHAIN = \
 	tests/unit/chain/test_chain_answer.c \
 	tests/unit/chain/test_chain_budget.c \
 	tests/unit/chain/test_chain_codec.c \
+	tests/unit/chain/test_anchor_check.c \
 	tests/unit/chain/test_chain_contracts.c \
 	tests/unit/chain/test_chain_freshness.c \
 	tests/unit/chain/test_chain_reader.c \

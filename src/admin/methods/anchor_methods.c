@@ -41,6 +41,7 @@ static json_t *row_value(const struct governance *g,
 		 signed_value(g, governance_main_chain(g)->id, a->data.epoch,
 			      &a->signatures, false));
 	put_settled(o, &a->settled);
+	json_put(o, "made_ms", json_u64(a->made_ms));
 	return o;
 }
 
@@ -64,6 +65,7 @@ static uint64_t list_local(struct rpc_call *call, json_t *list, uint64_t at,
 
 		json_put(row, "signed", json_null());
 		put_settled(row, &nowhere);
+		json_put(row, "made_ms", json_null());
 		json_push(list, row);
 	}
 	free(rows);

@@ -670,6 +670,9 @@ static const struct rpc_field ANCHOR[] = {
 	{"fee_wei", "decimal or null", UNIT_BASE,
 	 "Fee of the EVM transaction, in wei; null unless the anchor is "
 	 "confirmed"},
+	{"made_ms", "time or null", UNIT_TIME,
+	 "Time at which the ledger created the anchor; null for a local "
+	 "anchor"},
 	FIELDS_END};
 
 static const struct rpc_field DELEGATION[] = {

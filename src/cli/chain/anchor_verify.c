@@ -1,15 +1,18 @@
-/* The `anchor verify` command: checks that an anchor matches the checkpoint
- * that the validator set of its epoch signed. */
+/* The `anchor verify` command: compares the node's history with every anchor of
+ * the gateway, and checks the signatures and outcomes of one anchor. */
 #include "cli/chain/anchor.h"
 
 #include "base/arena.h"
 #include "base/hex.h"
 #include "chain/views.h"
+#include "cli/chain/anchor_history.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
-#include "cli/evm/chain_client.h"
+#include "cli/core/verdict.h"
+#include "cli/evm/anchor_search.h"
+#include "cli/evm/chain_config.h"
 #include "cli/signing/address_spec.h"
 #include "ledger/checkpoint.h"
 #include "storage/anchorlog.h"
@@ -31,7 +34,21 @@ struct check {
 	const char *file; /* verify this file without a node */
 	bool no_outcomes; /* the outcome root is not verified */
 	struct gateway_anchor anchor;
+	bool has_anchor;     /* `height` was compared with `anchor` */
+	const char *history; /* the verdict on all anchors, or NULL */
+	struct proof_gap gap;
+	struct chain_client *client; /* NULL until the gateway is needed */
+	struct anchor_log log;
 };
+
+/* Keeps the first cause. `step` completes the proof. */
+static void not_proven(struct check *c, const char *cause, const char *step)
+{
+	if (c->gap.why.text[0])
+		return;
+	err_set(&c->gap.why, ERR_NOT_PROVEN, "%s", cause);
+	c->gap.why.hint = step;
+}
 
 static void say_hash(struct check *c, const char *name, const struct hash *here,
 		     const struct hash *there)
@@ -112,15 +129,10 @@ static int take_checkpoint(struct check *c)
 {
 	struct err_text text = {""};
 	struct electorate voters;
-	json_t *status, *shown;
-	int failed = cli_call(c->cli, "node.status", NULL, &status);
+	json_t *shown;
+	int failed = cli_call(c->cli, "checkpoint.get",
+			      cli_params_number("height", c->height), &shown);
 
-	if (failed)
-		return failed;
-	json_get_hash(json_object_get(status, "genesis_hash"), &c->genesis);
-	json_decref(status);
-	failed = cli_call(c->cli, "checkpoint.get",
-			  cli_params_number("height", c->height), &shown);
 	if (failed)
 		return failed;
 	read_checkpoint(c, shown);
@@ -131,39 +143,61 @@ static int take_checkpoint(struct check *c)
 		add_finding(c->findings, "signed", false, "%s", text.text);
 	else if (!failed)
 		check_signatures(c, shown, &voters);
+	if (!c->by_genesis)
+		not_proven(c,
+			   "the validator set was taken from the node without "
+			   "verification",
+			   "pass the network's genesis.json with --genesis");
 	json_decref(shown);
 	return failed;
 }
 
-/* Call the gateway's anchored(uint64) directly, not through the node. */
-static enum err ask_gateway(struct check *c, const json_t *chain,
-			    struct err_text *text)
+/* This node's setting for a chain that has no tag "finalized", or 0. */
+static uint64_t finality_depth(const struct check *c)
+{
+	struct config_set *set = config_new();
+	const struct config_chain *config = NULL;
+	char path[FILE_PATH_BYTES];
+	uint64_t depth;
+
+	if (!file_path(path, c->cli->data_dir, "config.yaml"))
+		config = chain_config_read(set, path,
+					   chain_client_id(c->client));
+	depth = config ? config->finality_depth : 0;
+	config_free(&set);
+	return depth;
+}
+
+/* Connect to the gateway directly, not through the node. */
+static enum err open_gateway(struct check *c, const json_t *chain,
+			     struct err_text *text)
 {
 	const char *gateway = cli_option(c->cli, "gateway");
-	struct chain_client *client;
-	struct evm_address at;
-	json_t *result;
-	enum err e;
+	struct evm_address *at = &c->log.gateway;
 
-	if (gateway && !address_spec_parse(&at, gateway))
+	if (gateway && !address_spec_parse(at, gateway))
 		return address_spec_refuse("--gateway", gateway, text);
 	if (!gateway &&
 	    !evm_address_parse(
-		    &at, json_get_text(json_object_get(chain, "contracts"),
-				       "gateway")))
+		    at, json_get_text(json_object_get(chain, "contracts"),
+				      "gateway")))
 		return err_set(text, ERR_NO_MAIN_CHAIN,
 			       "no gateway is known; specify it with --gateway "
 			       "and --endpoint");
-	e = chain_client_open_known(&client, c->cli, chain, text);
-	if (e)
-		return e;
-	e = chain_client_read(client, &result,
-			      view_request_anchor(&at, c->height), text);
+	return chain_client_open_known(&c->client, c->cli, chain, text);
+}
+
+static enum err read_anchored(struct check *c, struct err_text *text)
+{
+	json_t *result;
+	enum err e = chain_client_read(
+		c->client, &result,
+		view_request_anchor(&c->log.gateway, c->height), text);
+
 	if (!e && !view_anchor(&c->anchor, result))
 		e = err_set(text, ERR_CHAIN_ANSWER,
 			    "unexpected result of anchored(uint64)");
 	json_decref(result);
-	chain_client_close(&client);
 	return e;
 }
 
@@ -211,15 +245,16 @@ static int check_outcomes(struct check *c)
 /* Compare the checkpoint with the anchored values. */
 static void compare(struct check *c)
 {
+	c->has_anchor = true;
 	say_hash(c, "checkpoint", &c->digest, &c->anchor.checkpoint);
 	say_hash(c, "state root", &c->checkpoint.state_root,
 		 &c->anchor.state_root);
 }
 
-static int check_gateway(struct check *c, const json_t *chain)
+static int check_gateway(struct check *c)
 {
 	struct err_text text = {""};
-	enum err e = ask_gateway(c, chain, &text);
+	enum err e = read_anchored(c, &text);
 
 	if (e)
 		return cli_fail_code(c->cli, e, text.text);
@@ -228,8 +263,83 @@ static int check_gateway(struct check *c, const json_t *chain)
 			    "the gateway has no anchor at this height");
 		return CLI_EXIT_OK;
 	}
+	if (c->file) {
+		compare(c);
+		return CLI_EXIT_OK;
+	}
+
+	const int failed = take_checkpoint(c);
+
+	if (failed)
+		return failed;
 	compare(c);
-	return c->file ? CLI_EXIT_OK : check_outcomes(c);
+	return check_outcomes(c);
+}
+
+static void report_history(struct check *c, const struct anchor_check *all)
+{
+	struct err_text text = {""};
+	const enum anchor_verdict verdict =
+		anchor_check_verdict(all, &c->log, &text);
+
+	c->history = anchor_verdict_name(verdict);
+	if (verdict == ANCHORS_NONE)
+		not_proven(c, text.text,
+			   "the first anchor follows the next ended proposal; "
+			   "`bcai-gov anchor status` shows its progress");
+	else if (verdict == ANCHORS_BEHIND)
+		not_proven(c, text.text,
+			   "run `bcai-gov wait synced`, and verify again");
+	else if (verdict == ANCHORS_NOT_PROVEN)
+		not_proven(c, text.text,
+			   c->log.incomplete.text[0]
+				   ? ANCHOR_LOGS_HINT
+				   : "verify again when the node has fetched "
+				     "its old anchors from its peers");
+	else
+		add_finding(c->findings, "history", verdict == ANCHORS_MATCH,
+			    "%s", text.text);
+	if (all->newest_final.height == 0 ||
+	    c->height > all->newest_final.height)
+		not_proven(c,
+			   "the anchor is not yet finalised on the main chain",
+			   "verify again when its block is finalised");
+}
+
+/* The gateway's events select the anchors, because the node is the party that
+ * is being checked. */
+static int check_chain(struct check *c, const json_t *chain)
+{
+	struct err_text text = {""};
+	struct anchor_check all;
+	enum err e = c->cli->word_count > 0
+			     ? cli_word_number(c->cli, 0, &c->height, &text)
+			     : ERR_OK;
+	int failed;
+
+	if (!e)
+		e = open_gateway(c, chain, &text);
+	if (!e) {
+		c->log.genesis = c->genesis;
+		c->log.finality_depth = finality_depth(c);
+		e = anchor_search(&c->log, c->client, c->cli, &text);
+	}
+	if (e)
+		return cli_fail_code(c->cli, e, text.text);
+	failed = anchor_history_compare(&all, &c->log, c->cli);
+	if (failed)
+		return failed;
+	report_history(c, &all);
+	if (c->cli->word_count == 0) {
+		c->height = all.newest_final.height;
+		return c->height > 0 ? check_gateway(c) : CLI_EXIT_OK;
+	}
+	/* The verdict already covers an anchor that the node lacks. */
+	for (size_t i = c->log.count; i-- > 0;)
+		if (c->log.anchor[i].height == c->height)
+			return c->log.anchor[i].is_matched ? check_gateway(c)
+							   : CLI_EXIT_OK;
+	return check_gateway(c);
 }
 
 static void read_said(struct check *c, const json_t *anchor)
@@ -269,8 +379,8 @@ static int check_journal(struct check *c, const json_t *anchors)
 		e = linelog_verify(&summary, path, &ANCHORLOG, &c->genesis,
 				   &text);
 	if (c->cli->remote) {
-		cli_note(c->cli, "the anchor journal was not checked: that is "
-				 "possible only on the node's own machine");
+		not_proven(c, "the anchor journal was not checked",
+			   "run the command on the node's own machine");
 	} else if (e) {
 		add_finding(c->findings, "journal", false, "%s: %s",
 			    error_info(e)->sentence, text.text);
@@ -293,64 +403,65 @@ static bool names_chain(const struct cli *cli)
 	return cli_option(cli, "gateway") || cli_option(cli, "endpoint");
 }
 
-/* Check against the main chain or, without one, the node's own journal. */
-static int check_anchor(struct check *c, const json_t *anchors)
+static int check_local(struct check *c)
 {
-	const json_t *chain;
-	json_t *chains;
-	int failed = cli_call(c->cli, "chain.status", NULL, &chains);
+	json_t *anchors = NULL;
+	int failed = cli_call_pages(c->cli, "anchor.list", NULL, "anchors", 0,
+				    &anchors);
 
-	if (failed)
-		return failed;
-	chain = chain_client_main(chains);
-	c->local = !chain && !names_chain(c->cli);
-	failed = c->local ? check_journal(c, anchors) : check_gateway(c, chain);
-	json_decref(chains);
+	if (!failed)
+		failed = anchor_find(c->cli, anchors, &c->height);
+	if (!failed)
+		failed = take_checkpoint(c);
+	if (!failed)
+		failed = check_journal(c, anchors);
+	json_decref(anchors);
 	return failed;
 }
 
-/* Print the source of the anchor, and any input that is trusted without
- * proof. */
-static void tell_sources(const struct cli *cli, const json_t *o)
+static void show_source(const json_t *o)
 {
 	const char *from = json_get_text(o, "anchor_from");
-	const char *height = json_get_text(o, "height");
-	bool whole = !json_is_null(
-		json_object_get(json_object_get(o, "anchor"), "outcome_root"));
+	const json_t *said = json_object_get(o, "anchor");
+	const char *outcome_root = json_get_text(said, "outcome_root");
 
-	if (strcmp(json_get_text(o, "validators_from"), "node") == 0)
-		printf("\nthe validator set was taken from the node without "
-		       "verification: %s has no genesis.json for this network, "
-		       "and --genesis was not given\n",
-		       cli->data_dir);
 	if (strcmp(from, "journal") == 0)
 		puts("\nsource: this node's anchor journal, because there is "
 		     "no main chain");
-	else if (strcmp(from, "file") == 0 && whole)
+	else if (strcmp(from, "file") == 0 && outcome_root[0])
 		puts("\nsource: the file; the anchor is in a node's journal, "
 		     "because there is no main chain");
 	else if (strcmp(from, "file") == 0)
-		printf("\nsource: the file. Not verified: that the anchor is "
-		       "on the chain, and the proposal outcomes. Use --gateway "
-		       "and --endpoint to check anchored(%s) on the gateway\n",
-		       height);
+		puts("\nsource: the file");
 	else
-		printf("\nsource: anchored(%s) on the gateway\n", height);
+		printf("\nsource: anchored(%s) on the gateway\n",
+		       json_get_text(o, "height"));
+	printf("  %s\n  %s\n", json_get_text(said, "checkpoint"),
+	       json_get_text(said, "state_root"));
+	if (outcome_root[0])
+		printf("  %s\n", outcome_root);
 }
 
 static void show_verified(struct cli *cli, const json_t *o)
 {
-	const json_t *said = json_object_get(o, "anchor");
+	const json_t *checks = json_object_get(o, "checks");
+	const char *history = json_get_text(o, "history");
+	const bool has_anchor = json_is_object(json_object_get(o, "anchor"));
+	const char *verdict = json_get_flag(o, "valid")	  ? "is valid ✓"
+			      : are_findings_good(checks) ? "is not proven"
+							  : "is NOT valid ✗";
 
-	printf("the anchor at height %s %s\n",
-	       show_thousands(json_get_text(o, "height")),
-	       json_get_flag(o, "valid") ? "is valid ✓" : "is NOT valid ✗");
-	show_findings(cli, json_object_get(o, "checks"), 10);
-	tell_sources(cli, o);
-	printf("  %s\n  %s\n", json_get_text(said, "checkpoint"),
-	       json_get_text(said, "state_root"));
-	if (json_get_text(said, "outcome_root")[0])
-		printf("  %s\n", json_get_text(said, "outcome_root"));
+	if (strcmp(history, "not_anchored") == 0 && are_findings_good(checks))
+		puts("not yet anchored");
+	else if ((history[0] && strcmp(history, "match") != 0) ||
+		 !json_get_number(o, "height"))
+		printf("the history %s\n", verdict);
+	else
+		printf("the anchor at height %s %s\n",
+		       show_thousands(json_get_text(o, "height")), verdict);
+	show_findings(cli, checks, 10);
+	if (has_anchor)
+		show_source(o);
 }
 
 static const char *anchor_source(const struct check *c)
@@ -364,23 +475,30 @@ static int emit_verified(struct check *c)
 {
 	json_t *o = json_object(), *said = json_object();
 	bool holds = are_findings_good(c->findings);
-	int code;
 
 	json_put(said, "checkpoint", json_hash(&c->anchor.checkpoint));
 	json_put(said, "state_root", json_hash(&c->anchor.state_root));
 	json_put(said, "outcome_root",
 		 c->no_outcomes ? json_null()
 				: json_hash(&c->anchor.outcome_root));
-	json_put(o, "height", json_u64(c->height));
-	json_put(o, "valid", json_boolean(holds));
+	if (!c->has_anchor) {
+		json_decref(said);
+		said = json_null();
+	}
+	json_put(o, "height", c->height ? json_u64(c->height) : json_null());
+	json_put(o, "valid", json_boolean(holds && !c->gap.why.text[0]));
 	json_put(o, "local", json_boolean(c->local));
 	json_put(o, "validators_from",
 		 json_string(c->by_genesis ? "genesis" : "node"));
 	json_put(o, "anchor_from", json_string(anchor_source(c)));
 	json_put(o, "anchor", said);
 	json_put(o, "checks", c->findings);
-	code = cli_emit(c->cli, o, show_verified);
-	return holds ? code : CLI_EXIT_CHECK_FAILED;
+	json_put(o, "history",
+		 c->history ? json_string(c->history) : json_null());
+	if (holds)
+		return verdict_emit(c->cli, o, show_verified, &c->gap);
+	(void)cli_emit(c->cli, o, show_verified);
+	return CLI_EXIT_CHECK_FAILED;
 }
 
 /* ---- Without a node ---- */
@@ -447,16 +565,23 @@ static int verify_file(struct check *c)
 
 	if (!e)
 		e = check_file(c, file, &text);
+	if (!e && names_chain(c->cli))
+		e = open_gateway(c, NULL, &text);
 	if (e)
 		failed = cli_fail_code(c->cli, e, text.text);
 	else if (names_chain(c->cli))
-		failed = check_gateway(c, NULL);
+		failed = check_gateway(c);
 	else {
 		const json_t *said = json_object_get(file, "anchor");
 
 		read_said(c, said);
 		compare_local(
 			c, strcmp(json_get_text(said, "state"), "local") == 0);
+		if (c->no_outcomes)
+			not_proven(c,
+				   "a file cannot show that the anchor and its "
+				   "outcome root are on the main chain",
+				   "add --gateway and --endpoint");
 	}
 	json_decref(file);
 	return failed;
@@ -470,19 +595,24 @@ static bool names_file(struct cli *cli)
 	return cli->word_count > 0 && cli_word_number(cli, 0, &height, NULL);
 }
 
+/* Check against the main chain or, without one, the node's own journal. */
 static int verify_stored(struct check *c)
 {
-	json_t *anchors = NULL;
-	int failed = cli_call_pages(c->cli, "anchor.list", NULL, "anchors", 0,
-				    &anchors);
+	const json_t *chain;
+	json_t *result;
+	int failed = cli_call(c->cli, "node.status", NULL, &result);
 
-	if (!failed)
-		failed = anchor_find(c->cli, anchors, &c->height);
-	if (!failed)
-		failed = take_checkpoint(c);
-	if (!failed)
-		failed = check_anchor(c, anchors);
-	json_decref(anchors);
+	if (failed)
+		return failed;
+	json_get_hash(json_object_get(result, "genesis_hash"), &c->genesis);
+	json_decref(result);
+	failed = cli_call(c->cli, "chain.status", NULL, &result);
+	if (failed)
+		return failed;
+	chain = chain_client_main(result);
+	c->local = !chain && !names_chain(c->cli);
+	failed = c->local ? check_local(c) : check_chain(c, chain);
+	json_decref(result);
 	return failed;
 }
 
@@ -500,6 +630,8 @@ static int cmd_ANCHOR_VERIFY(struct cli *cli)
 			"--epochs can only be used when verifying a file");
 	else
 		failed = verify_stored(&c);
+	chain_client_close(&c.client);
+	anchor_log_fini(&c.log);
 	if (!failed)
 		return emit_verified(&c);
 	json_decref(c.findings);
@@ -531,13 +663,15 @@ const struct cli_command COMMAND_ANCHOR_VERIFY = {
 	.group = CLI_GROUP_CHAIN,
 	.arguments_max = 1,
 	.arguments = "[HEIGHT|FILE|-]",
-	.doc = "Verify an anchor against the chain or from a file",
-	.details = "With HEIGHT, compares the anchor on the main chain with "
-		   "the node's checkpoint and verifies its signatures. Without "
-		   "an argument, checks the latest confirmed anchor. With a "
-		   "file written by \"anchor get\" (\"-\" for standard input), "
-		   "works offline unless --gateway or --endpoint is given. "
-		   "Exits with 6 if the anchor is not valid.",
+	.doc = "Verify the history against the main chain's anchors",
+	.details = "Compares every anchor in the gateway's events with the "
+		   "node's history. Then verifies the signatures and outcomes "
+		   "of the anchor at HEIGHT (default: the newest finalised "
+		   "anchor). With a file written by \"anchor get\" (\"-\" for "
+		   "standard input), verifies only that anchor, and needs "
+		   "--gateway and --endpoint instead of a node. Exits with 6 "
+		   "if the history contradicts an anchor, even after a "
+		   "recorded gap, or if anything is not proven.",
 	.options = ANCHOR_VERIFY_OPTIONS,
 	.output = ANCHOR_VERIFY_OUTPUT,
 	.run = cmd_ANCHOR_VERIFY,

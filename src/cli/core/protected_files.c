@@ -33,6 +33,7 @@ bool protected_is_node_entry(const char *name)
 					    "abandoned-epochs",
 					    "admin.sock",
 					    "alerts.json",
+					    "anchors.checked",
 					    "anchors.log",
 					    "audit.log",
 					    "backed-up",

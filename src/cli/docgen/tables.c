@@ -174,6 +174,8 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 		      "admin socket, and of who requested them"},
 	{"anchors.log",
 	 "Hash-chained log of anchors, in a network without a main chain"},
+	{"anchors.checked", "Position up to which the main chain's anchors "
+			    "were compared with the ledger; safe to delete"},
 	{"chain-ID.*", "Transactions sent to the EVM chain with this ID, the "
 		       "position up to which the chain has been read, and "
 		       "records of forged messages"},

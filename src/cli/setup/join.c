@@ -10,6 +10,7 @@
 #include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/evm/anchor_search.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/grant_sites.h"
 #include "cli/setup/join_reset.h"
@@ -47,6 +48,7 @@ struct joining {
 	struct network_peers peers;   /* of the arguments and that file */
 	const char *peer_texts[CONFIG_BOOTSTRAP_MAX];
 	const char *hash_origin; /* for messages */
+	struct join_chain chain;
 	struct join_order order;
 	struct join_result result;
 	struct progress progress;
@@ -142,6 +144,12 @@ static void show_note(void *context, const char *sentence)
 	if (j->cli->progress)
 		fputs("\r\033[K", stderr);
 	cli_note(j->cli, "%s", sentence);
+}
+
+static void ignore_note(void *context, const char *sentence)
+{
+	(void)context;
+	(void)sentence;
 }
 
 static enum err verify_genesis(void *context, const char *peer,
@@ -324,6 +332,8 @@ static enum err finish(struct joining *j)
 		grant_sites_report(cli, sites);
 	e = data_dir_config_merge(cli, &settings, &j->text);
 	if (!e)
+		e = join_keep_endpoint(&j->chain, cli, &j->text);
+	if (!e)
 		e = join_mark_full(cli->data_dir, cli_flag(cli, "full"),
 				   &j->text);
 	if (!e && !j->set_up)
@@ -367,6 +377,13 @@ static void tell_outcome(const struct joining *j)
 				 ? "the main chain's anchor"
 				 : "the trusted hash",
 			 show_count(j->order.witnesses[i].height));
+	if (j->result.audit.is_done && j->result.audit.verdict != ANCHORS_MATCH)
+		cli_note(j->cli, "warning: %s", j->result.audit.text.text);
+	else if (j->result.audit.is_done)
+		cli_note(j->cli, "%s", j->result.audit.text.text);
+	else if (j->order.anchors)
+		cli_note(j->cli, "warning: the older anchors were not checked, "
+				 "because no peer has a state snapshot");
 	if (c->height > 0)
 		cli_note(j->cli,
 			 "the node will start from the state snapshot at "
@@ -375,7 +392,8 @@ static void tell_outcome(const struct joining *j)
 	else if (!j->order.compare_only)
 		cli_note(j->cli, "no peer has a state snapshot yet; the node "
 				 "will start from the genesis");
-	if (c->height > 0 && j->order.witness_count == 0)
+	if (c->height > 0 && j->order.witness_count == 0 &&
+	    !j->result.audit.is_done)
 		cli_note(j->cli, "warning: no trusted checkpoint was checked, "
 				 "so former validators could have forged this "
 				 "history; --anchor or --trust prevents that");
@@ -395,14 +413,69 @@ static enum err run_state_sync(struct joining *j)
 	return e;
 }
 
+/* A restore may have lost the newest anchor, and only the peers' state can show
+ * that. Keeps the error `first` unless the state has a better explanation. */
+static enum err look_for_loss(struct joining *j, enum err first)
+{
+	const struct err_text text = j->text;
+	const bool inconclusive = j->result.inconclusive;
+	const struct join_audit *audit = &j->result.audit;
+	const struct join_order order = j->order;
+	enum err e;
+
+	j->order.witness_count--;
+	j->order.expects_loss = true;
+	j->order.teller.note = ignore_note;
+	e = run_state_sync(j);
+	j->order.teller = order.teller;
+	if (e && audit->is_done && audit->verdict >= ANCHORS_ACKNOWLEDGED)
+		return e;
+	j->order = order;
+	j->text = text;
+	j->result.inconclusive = inconclusive;
+	return first;
+}
+
+static enum err ask_consent(struct joining *j)
+{
+	char question[2 * ERR_TEXT_BYTES];
+
+	snprintf(question, sizeof(question),
+		 "Verification failed: %s.\nJoin this history anyway?",
+		 j->result.audit.text.text);
+	if (!cli_confirm(j->cli, question))
+		return ERR_CHECK_FAILED;
+	j->order.accepts_loss = true;
+	return run_state_sync(j);
+}
+
+static enum err sync_with_anchors(struct joining *j)
+{
+	const struct join_audit *audit = &j->result.audit;
+	enum err e = contact_peers(j, run_state_sync);
+
+	if (!j->order.anchors)
+		return e;
+	if (e == ERR_CHECK_FAILED && !audit->is_done && !j->order.expects_loss)
+		e = look_for_loss(j, e);
+	if (e && audit->needs_consent)
+		e = ask_consent(j);
+	if (!e && !audit->is_done &&
+	    (j->order.needs_all_anchors || j->order.expects_loss))
+		return err_set(&j->text, ERR_NOT_PROVEN,
+			       "no peer has a state snapshot to compare with "
+			       "the anchors; any transaction triggers one");
+	return e;
+}
+
 static enum err take_snapshot(struct joining *j)
 {
 	enum err e = log_set_level("error"); /* The teller says what matters. */
 
 	if (e || (j->order.compare_only && j->order.witness_count == 0 &&
-		  !j->order.needs_all_blocks))
+		  !j->order.anchors && !j->order.needs_all_blocks))
 		return e;
-	e = contact_peers(j, run_state_sync);
+	e = sync_with_anchors(j);
 	if (!e && j->order.witness_count > 0 && !j->result.compared) {
 		cli_note(j->cli,
 			 "no peer's history could be compared with the anchor; "
@@ -462,6 +535,10 @@ static json_t *result_value(const struct joining *j)
 	json_put(o, "snapshot", snapshot_value(&j->result));
 	json_put(o, "witnesses", witnesses);
 	json_put(o, "peers", peers);
+	json_put(o, "anchors",
+		 j->result.audit.is_done ? json_string(anchor_verdict_name(
+						   j->result.audit.verdict))
+					 : json_null());
 	return o;
 }
 
@@ -617,7 +694,7 @@ static enum err join(struct joining *j)
 	if (!e && j->site.refuses_strangers)
 		e = open_node_key(j, &j->text);
 	if (!e)
-		e = join_take_trust_anchors(&j->order, j->cli,
+		e = join_take_trust_anchors(&j->order, &j->chain, j->cli,
 					    config_get(j->config),
 					    &j->file.checkpoint, &j->text);
 	if (!e && j->set_up && !j->order.may_replay)
@@ -653,6 +730,21 @@ static int fail(const struct joining *j, enum err e)
 			   "--timeout";
 	struct admin_error error;
 
+	if (e == ERR_CHECK_FAILED && j->result.audit.needs_consent)
+		return cli_fail_with(j->cli, e, j->text.text,
+				     "confirm the loss with the network's "
+				     "operators; to join this history, repeat "
+				     "the command with --yes");
+	if (e == ERR_NOT_PROVEN) {
+		cli_error_set(&error, e, j->text.text);
+		return cli_fail_with(
+			j->cli, e, error.message,
+			j->chain.log.incomplete.text[0]
+				? ANCHOR_LOGS_HINT
+				", or --trust instead of --anchor"
+				: "try again later or with more peers, or use "
+				  "--trust instead of --anchor");
+	}
 	if (e == ERR_CHECK_FAILED && j->result.inconclusive)
 		return cli_fail_with(
 			j->cli, e, j->text.text,
@@ -706,6 +798,7 @@ static int cmd_JOIN(struct cli *cli)
 			    : data_dir_emit(cli, &j->node, &j->genesis,
 					    result_value(j));
 	secret_key_free(&j->node_key);
+	anchor_log_fini(&j->chain.log);
 	genesis_fini(&j->genesis);
 	config_free(&j->config);
 	free(j);
@@ -723,12 +816,13 @@ static const struct cli_option JOIN_OPTIONS[] = {
 	 "Full hash of the network's genesis, from a source that you trust "
 	 "(required with PUBKEY@HOST:PORT alone)"},
 	{"anchor", "GATEWAY@ENDPOINT", false,
-	 "Verify the history against the newest anchor of this gateway "
-	 "contract (default: the main chain in config.yaml, if any)"},
+	 "Verify the history against every anchor of this gateway contract, "
+	 "and keep the endpoint for the node's own checks (default: the main "
+	 "chain in config.yaml, if any)"},
 	{"trust", "HEIGHT:HASH", false,
 	 "Verify the history against this trusted checkpoint or block"},
 	{"full", NULL, false,
-	 "Download no state snapshot; the node replays all blocks instead, "
+	 "Install no state snapshot; the node replays all blocks instead, "
 	 "and verifies every transaction signature. Fails if the peers have "
 	 "pruned a block"},
 	{"reset", NULL, false,

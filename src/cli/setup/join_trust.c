@@ -1,7 +1,8 @@
 #include "cli/setup/join_trust.h"
 
 #include "base/hex.h"
-#include "cli/evm/chain_client.h"
+#include "cli/evm/anchor_search.h"
+#include "cli/evm/chain_config.h"
 
 #include <string.h>
 #include <strings.h>
@@ -40,16 +41,63 @@ static enum err take_trust(struct join_witness *out, const char *given,
 	return ERR_OK;
 }
 
-static enum err take_anchor(struct join_witness *out, const char *given,
-			    struct err_text *text)
+/* Try the endpoints in turn, until one returns all logs. */
+static enum err read_anchors(struct anchor_log *log, const struct cli *cli,
+			     const struct config_chain *config,
+			     struct err_text *text)
 {
-	struct config_chain chain = {.endpoint_count = 1};
+	bool has_read = false;
+	enum err e = ERR_OK;
+
+	log->gateway = config->contracts.gateway;
+	log->finality_depth = config->finality_depth;
+	for (unsigned i = 0; i < config->endpoint_count &&
+			     (!has_read || log->incomplete.text[0]);
+	     i++) {
+		struct chain_client *client;
+
+		e = chain_client_open(&client, config->endpoints[i],
+				      config->chain_id, text);
+		if (!e)
+			e = anchor_search(log, client, cli, text);
+		has_read |= !e;
+		chain_client_close(&client);
+	}
+	return has_read ? ERR_OK : e;
+}
+
+static enum err take_chain(struct join_witness *out, struct join_chain *chain,
+			   const struct cli *cli,
+			   const struct config_chain *config,
+			   struct err_text *text)
+{
+	enum err e = join_ask_anchor(out, config, text);
+
+	/* dropAnchor can reset the newest height although anchors remain. */
+	if (e == ERR_NOT_FOUND && config_chain_has_contracts(config))
+		e = ERR_OK;
+	if (!e)
+		e = read_anchors(&chain->log, cli, config, text);
+	if (e)
+		return e;
+	if (chain->log.is_foreign && chain->log.count == 0 &&
+	    !chain->log.incomplete.text[0])
+		return err_set(text, ERR_CHECK_FAILED,
+			       "the gateway belongs to another network; check "
+			       "its address and the genesis hash");
+	return out->height > 0 || chain->log.count > 0 ? ERR_OK : ERR_NOT_FOUND;
+}
+
+static enum err take_anchor(struct join_witness *out, struct join_chain *chain,
+			    const struct cli *cli, struct err_text *text)
+{
+	struct config_chain config = {.endpoint_count = 1};
 	struct chain_client *client;
 	char gateway[FRONT_BYTES];
-	const char *url = split(gateway, given, '@');
+	const char *url = split(gateway, cli_option(cli, "anchor"), '@');
 	enum err e;
 
-	if (!url || !evm_address_parse(&chain.contracts.gateway, gateway))
+	if (!url || !evm_address_parse(&config.contracts.gateway, gateway))
 		return err_set(text, ERR_USAGE,
 			       "--anchor takes GATEWAY@ENDPOINT: the address "
 			       "of the gateway contract and the URL of an RPC "
@@ -57,14 +105,20 @@ static enum err take_anchor(struct join_witness *out, const char *given,
 	e = chain_client_open(&client, url, 0, text);
 	if (e)
 		return e;
-	chain.chain_id = chain_client_id(client);
-	chain.endpoints[0] = (char *)url;
+	chain->id = config.chain_id = chain_client_id(client);
+	chain->endpoint = url;
+	config.endpoints[0] = (char *)url;
 	chain_client_close(&client);
-	e = join_ask_anchor(out, &chain, text);
-	return e == ERR_NOT_FOUND ? ERR_CHECK_FAILED : e;
+	e = take_chain(out, chain, cli, &config, text);
+	return e == ERR_NOT_FOUND
+		       ? err_set(text, ERR_NOT_PROVEN,
+				 "the network is not yet anchored in this "
+				 "gateway")
+		       : e;
 }
 
-enum err join_take_trust_anchors(struct join_order *order, struct cli *cli,
+enum err join_take_trust_anchors(struct join_order *order,
+				 struct join_chain *chain, struct cli *cli,
 				 const struct config *config,
 				 const struct join_witness *published,
 				 struct err_text *text)
@@ -80,17 +134,45 @@ enum err join_take_trust_anchors(struct join_order *order, struct cli *cli,
 		cli_note(cli, "--trust replaces the checkpoint of the %s",
 			 cli_option(cli, "network") ? "network file"
 						    : "fingerprint");
-	if (!e && anchor)
-		e = take_anchor(next++, anchor, text);
-	else if (!e && config->main_chain_count > 0)
-		e = join_ask_anchor(next++, config->main_chain[0], text);
+	chain->log.genesis = order->genesis_hash;
+	if (!e && (anchor || config->main_chain_count > 0)) {
+		e = anchor ? take_anchor(next, chain, cli, text)
+			   : take_chain(next, chain, cli, config->main_chain[0],
+					text);
+		order->anchors = e ? NULL : &chain->log;
+		order->needs_all_anchors = anchor != NULL;
+		order->expects_loss = !e && next->height == 0;
+		if (next->height > 0)
+			next++;
+	}
 	if (e == ERR_NOT_FOUND) {
 		cli_note(cli, "the main chain has no anchor yet to verify the "
 			      "history against");
-		next--;
 		e = ERR_OK;
 	}
 	order->may_replay = !trust && !anchor && published->height == 0;
 	order->witness_count = (size_t)(next - order->witnesses);
+	return e;
+}
+
+enum err join_keep_endpoint(const struct join_chain *chain,
+			    const struct cli *cli, struct err_text *text)
+{
+	const struct chain_section section = {.chain = chain->id,
+					      .end_point = chain->endpoint};
+	char path[FILE_PATH_BYTES];
+	struct config_set *set;
+	bool added = false;
+	enum err e = file_path(path, cli->data_dir, "config.yaml");
+
+	if (e || !chain->endpoint)
+		return e;
+	set = config_new();
+	if (!chain_config_read(set, path, chain->id))
+		e = chain_config_add(path, &section, &added, text);
+	config_free(&set);
+	if (added)
+		cli_note(cli, "added the RPC endpoint to config.yaml, so that "
+			      "the node keeps verifying the anchors");
 	return e;
 }

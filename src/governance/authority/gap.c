@@ -21,12 +21,26 @@ void gap_begin(struct governance *g, struct history_gap gap)
 	g->gap.is_pending = true;
 }
 
+/* A successor's genesis is stored as a gap without a length. */
+static struct history_gap unless_empty(struct history_gap gap)
+{
+	return gap.until_ms > gap.from_ms ? gap : (struct history_gap){0};
+}
+
 struct history_gap gap_last(const struct governance *g)
 {
-	const struct history_gap last = g->gap.last;
+	return unless_empty(g->gap.last);
+}
 
-	/* A successor's genesis is stored as a gap without a length. */
-	return last.until_ms > last.from_ms ? last : (struct history_gap){0};
+struct history_gap gap_of_record(struct bytes record)
+{
+	struct history_gap gap;
+	struct reader r;
+
+	reader_init(&r, record.data, record.size);
+	gap.from_ms = read_u64(&r);
+	gap.until_ms = read_u64(&r);
+	return unless_empty(gap);
 }
 
 bool gap_affects(struct history_gap gap, const struct proposal *p)

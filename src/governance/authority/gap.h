@@ -28,6 +28,8 @@ struct gap_state {
 /* Call after governance_note_gap, if the next block records lost history. */
 void gap_begin(struct governance *g, struct history_gap gap);
 struct history_gap gap_last(const struct governance *g);
+/* Like gap_last, for a RECORD_GAP outside a ledger. */
+struct history_gap gap_of_record(struct bytes record);
 /* Whether the proposal was submitted before the gap, and could take ballots or
  * candidacies during it. */
 bool gap_affects(struct history_gap gap, const struct proposal *p);

@@ -65,6 +65,19 @@ enum err anchor_page_read(struct anchor_page *out,
 	return reader_done(&r) ? ERR_OK : ERR_DATA_DAMAGED;
 }
 
+enum err anchor_record_read(struct chain_anchor *out, uint64_t height,
+			    struct bytes record)
+{
+	uint32_t leaves;
+	struct reader r;
+
+	*out = (struct chain_anchor){.data.height = height};
+	reader_init(&r, record.data, record.size);
+	anchor_fields_read(&r, out, &leaves);
+	signatures_drop(&out->signatures);
+	return r.bad ? ERR_DATA_DAMAGED : ERR_OK;
+}
+
 uint32_t anchor_page_find(const struct anchor_page *page, uint64_t height)
 {
 	uint32_t at = 0;

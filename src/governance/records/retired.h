@@ -83,6 +83,10 @@ void anchor_page_hash(struct hash *out, struct bytes record);
 enum err anchor_page_read(struct anchor_page *out,
 			  const struct anchors_summary *summary,
 			  struct bytes record) MUST_USE;
+/* Decode a RECORD_ANCHOR of the state, without its signatures and reports, so
+ * that *out owns no memory. ERR_DATA_DAMAGED. */
+enum err anchor_record_read(struct chain_anchor *out, uint64_t height,
+			    struct bytes record) MUST_USE;
 /* The index of the anchor of that height, or ANCHOR_PAGE_ANCHORS. */
 uint32_t anchor_page_find(const struct anchor_page *page, uint64_t height);
 

@@ -28,6 +28,7 @@ static const struct {
 	{"evidence", RULE(DOUBLE_SIGN)},
 	{"trustees", RULE(TRUSTEE_SEED_MISSING)},
 	{"clock", RULE(CLOCK_OFF)},
+	{"anchors", RULE(ANCHOR_CONTRADICTED) | RULE(ANCHOR_OVERDUE)},
 	{"chain [0-9]*", RULE(CHAIN_UNREACHABLE) | RULE(CHAIN_UNUSABLE) |
 				 RULE(PAYER_POOR) | RULE(DEPOSITS_UNSAFE)},
 };

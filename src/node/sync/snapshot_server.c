@@ -5,6 +5,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "db/retired_records.h"
 #include "node/api/receipts.h"
 #include "node/state.h"
 #include "node/sync/serve.h"
@@ -113,6 +114,21 @@ static enum err put_checkpoint(const struct node *n, struct writer *w,
 	return ERR_OK;
 }
 
+static enum err put_anchor_page(const struct node *n, struct writer *w,
+				uint64_t number)
+{
+	const struct retired_id id = {RECORD_ANCHOR_PAGE, (uint32_t)number, 0};
+	uint8_t *data;
+	size_t size;
+
+	if (number == 0 || number > UINT32_MAX ||
+	    retired_get(n->store, &data, &size, id) != ERR_OK)
+		return ERR_NOT_FOUND;
+	write_bytes(w, data, size);
+	free(data);
+	return ERR_OK;
+}
+
 static enum err put_part(struct node *n, struct writer *w,
 			 const struct snapshot_question *q)
 {
@@ -155,6 +171,8 @@ static enum err put_answer(struct node *n, const struct public_key *peer,
 	case SNAPSHOT_HEADERS:
 		serve_charge(n, peer, LIST_BYTES);
 		return put_headers(n, w, q->number);
+	case SNAPSHOT_ANCHOR_PAGE:
+		return put_anchor_page(n, w, q->number);
 	default:
 		return ERR_NOT_FOUND; /* A topic of a newer release. */
 	}

@@ -203,7 +203,7 @@ def check_anchors(c: Console) -> None:
     c.shows("anchor get first", "first", code=USAGE)
     c.shows(verify, "is valid", f"source: anchored({row['height']}) on the gateway")
     c.shows(f"{verify} --data-dir {c.folder} --socket {c.node.socket}",
-            "the validator set was taken from the node without verification")
+            "the validator set was taken from the node without verification", code=CHECK_FAILED)
     c.shows(f"{verify} --gateway 0x12", "--gateway", code=USAGE)
     c.shows(f"{verify} --epochs file", "only be used when verifying a file", code=USAGE)
     anchored = chain.selector("anchored(uint64)")
@@ -216,7 +216,7 @@ def check_anchors(c: Console) -> None:
     offline = f"anchor verify {file}"
     c.shows(offline, "neither a height nor a file", code=USAGE)
     c.shows(f"anchor get {row['height']} --file {file}", "saved the anchor at height")
-    c.shows(offline, "is valid", "Not verified: that the anchor is on the chain")
+    c.shows(offline, "is not proven", "add --gateway and --endpoint", code=CHECK_FAILED)
     c.shows(f"{offline} --endpoint {chain.url}", "no gateway is known", code=FAILED)
     c.shows(f"{offline} --endpoint {chain.url} --gateway {chain.gateway}", "on the gateway")
     file.write_text(json.dumps({**json.loads(file.read_text()), "genesis_hash": OTHER_HASH}))

@@ -230,7 +230,7 @@ def test_relay_no_chain(context):
            "chain_unreachable")
     expect("members", set(rows[0]), {
         "height", "checkpoint", "state_root", "outcome_root", "state",
-        "signed", "block", "tx", "relayer", "fee_wei"})
+        "signed", "block", "tx", "relayer", "fee_wei", "made_ms"})
     expect("order", int(rows[0]["height"]) > int(rows[1]["height"]), True)
     shown = node.rpc("checkpoint.get", height=int(rows[1]["height"]))
     expect("state root", rows[1]["state_root"], shown["state_root"])

@@ -68,6 +68,8 @@ TROUBLES = [
     ("HardwareKeyFailing", 0, {"hardware_key_failing": 1}),
     ("ChainAlarm", 0, {'chain_alerts_total kind="keys-stolen"': 1}),
     ("ChainKeysStolen", 0, {'chain_keys_stolen chain="1"': 1}),
+    ("AnchorContradicted", 0, {"anchor_contradicted": 1}),
+    ("AnchorOverdue", 0, {"anchor_overdue": 1}),
     ("GatewayFrozen", 0, {'chain_frozen chain="1"': 1}),
     ("ExecutionDelayed", 0, {'chain_delayed_batches chain="1"': 1}),
     ("ExecutionFailing", 60, {'chain_failing_decisions chain="1"': 1}),

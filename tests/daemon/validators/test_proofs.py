@@ -167,8 +167,8 @@ def check_anchor_files(net, node, height, folder):
     root = {**whole["anchor"], "outcome_root": "11" * 32}
     with open(bare, "w") as file:
         json.dump({**whole, "anchor": {**root, "state": "confirmed"}}, file)
-    shown = net.cli(*alone, bare, *genesis, expect=0).data
-    if shown["anchor"]["outcome_root"] is not None:
+    shown = net.cli(*alone, bare, *genesis, expect=6).data
+    if shown["anchor"]["outcome_root"] is not None or shown["error"]["name"] != "not_proven":
         raise Failure(f"a file proves what only a gateway has: {shown}")
     for other in ({"checkpoint": forged}, {"genesis_hash": "11" * 32},
                   {"anchor": {**whole["anchor"], "checkpoint": "11" * 32}},

@@ -1,0 +1,347 @@
+/* The reading of a gateway's anchors from a simulated RPC endpoint, and their
+ * comparison with a history. */
+#include "chain/abi.h"
+#include "chain/anchor_check.h"
+#include "chain/values.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "tests/unit/support/suite.h"
+
+#define ANCHORED "Anchored(uint64,bytes32,bytes32,bytes32)"
+#define OURS	 1U
+#define OTHER	 2U
+#define HEIGHTS	 4000U
+
+static struct world {
+	json_t *logs;
+	uint64_t head, final, last_anchor, network;
+	uint64_t oldest_block; /* the endpoint has dropped older logs */
+	uint64_t lowest_requested;
+	struct anchor_log log;
+
+	/* The history: the creation time of each anchor, or 0. */
+	uint64_t made_ms[HEIGHTS];
+	uint64_t checkpoint_height;
+	struct anchor_history history;
+	struct anchor_check check;
+	struct err_text text;
+} world;
+
+/* ---- The chain ---- */
+
+static json_t *words(uint64_t number, size_t count)
+{
+	struct hash all[5] = {abi_number_word(number)};
+
+	return json_data(all, count * HASH_BYTES);
+}
+
+static void emit(const char *event, uint64_t topic, json_t *data)
+{
+	struct hash signature;
+
+	keccak256(&signature, event, strlen(event));
+	world.final = ++world.head;
+	json_array_append_new(
+		world.logs,
+		json_pack("{sos[oo]sosososo}", "address",
+			  json_data(world.log.gateway.b, EVM_ADDRESS_BYTES),
+			  "topics", json_data(signature.b, HASH_BYTES),
+			  words(topic, 1), "data", data, "blockNumber",
+			  json_quantity(world.head), "logIndex",
+			  json_quantity(0), "transactionHash", words(0, 1)));
+}
+
+static void store_anchor(uint64_t height)
+{
+	emit(ANCHORED, height, words(height, 3));
+	world.last_anchor = height;
+}
+
+static void make_anchor(uint64_t height, uint64_t made_ms)
+{
+	store_anchor(height);
+	world.made_ms[height] = made_ms;
+	world.checkpoint_height = height + 1;
+}
+
+static void hand_over(uint64_t network)
+{
+	emit("Bound(bytes32,bool)", network, words(1, 1));
+	world.network = network;
+	world.last_anchor = 0;
+}
+
+static uint64_t quantity(const json_t *object, const char *key)
+{
+	uint64_t number = 0;
+
+	assert_true(json_read_quantity(&number, json_object_get(object, key)));
+	return number;
+}
+
+static json_t *logs_in(const json_t *filter)
+{
+	const uint64_t from = quantity(filter, "fromBlock");
+	json_t *found = json_array();
+
+	if (from < world.lowest_requested)
+		world.lowest_requested = from;
+	for (size_t i = 0; i < json_array_size(world.logs); i++) {
+		json_t *log = json_array_get(world.logs, i);
+		const uint64_t block = quantity(log, "blockNumber");
+
+		if (block >= from && block >= world.oldest_block &&
+		    block <= quantity(filter, "toBlock"))
+			json_array_append(found, log);
+	}
+	return found;
+}
+
+static json_t *result_of(const json_t *request, size_t index)
+{
+	const char *method = json_string_value(json_array_get(request, 0));
+
+	if (strcmp(method, "eth_getLogs") == 0)
+		return logs_in(json_array_get(json_array_get(request, 1), 0));
+	if (strcmp(method, "eth_blockNumber") == 0)
+		return json_quantity(world.head);
+	if (strcmp(method, "eth_getBlockByNumber") == 0)
+		return json_pack("{so}", "number", json_quantity(world.final));
+	return index == 0 ? words(world.last_anchor, 1)
+			  : words(world.network, 5);
+}
+
+static void read_log(bool from_start)
+{
+	struct anchor_reader r;
+
+	world.lowest_requested = UINT64_MAX;
+	anchor_reader_init(&r, &world.log, from_start);
+	while (!r.is_over) {
+		json_t *requests = anchor_reader_requests(&r);
+		json_t *results = json_array();
+
+		for (size_t i = 0; i < json_array_size(requests); i++)
+			json_array_append_new(
+				results,
+				result_of(json_array_get(requests, i), i));
+		anchor_reader_take(&r, ERR_OK, results, NULL);
+		json_decref(requests);
+		json_decref(results);
+	}
+	assert_int_equal(r.error, ERR_OK);
+	anchor_reader_fini(&r);
+}
+
+/* ---- The history ---- */
+
+static enum anchor_presence find(void *context, const struct logged_anchor *a,
+				 uint64_t *made_ms)
+{
+	const struct chain_anchor record = {
+		.data.checkpoint = abi_number_word(a->height),
+		.made_ms = world.made_ms[a->height],
+	};
+
+	(void)context;
+	return anchor_presence_of(a, record.made_ms ? &record : NULL,
+				  world.checkpoint_height, made_ms);
+}
+
+/* A pass as a node makes it. */
+static void expect(enum anchor_verdict verdict, const char *text)
+{
+	read_log(false);
+	world.check = (struct anchor_check){.next = 0};
+	while (!anchor_check_step(&world.check, &world.log, &world.history, 2))
+		;
+	assert_string_equal(anchor_verdict_name(anchor_check_verdict(
+				    &world.check, &world.log, &world.text)),
+			    anchor_verdict_name(verdict));
+	if (!strstr(world.text.text, text))
+		fail_msg("%s", world.text.text);
+	anchor_log_compact(&world.log);
+}
+
+static int set_up(void **state)
+{
+	(void)state;
+	world = (struct world){
+		.logs = json_array(),
+		.network = OURS,
+		.log = {.gateway = {{7}}, .genesis = abi_number_word(OURS)},
+		.history.find = find,
+	};
+	emit("Initialized(uint64)", 0, words(1, 1));
+	return 0;
+}
+
+static int tear_down(void **state)
+{
+	(void)state;
+	json_decref(world.logs);
+	anchor_log_fini(&world.log);
+	return 0;
+}
+
+/* ---- Tests ---- */
+
+static void a_later_anchor_does_not_hide_a_rollback(void **state)
+{
+	(void)state;
+	expect(ANCHORS_NONE, "not yet anchored");
+	make_anchor(10, 100);
+	store_anchor(20);
+	make_anchor(30, 300);
+	make_anchor(40, 400);
+	expect(ANCHORS_CONTRADICTED, "anchor 20,");
+	expect(ANCHORS_CONTRADICTED, "anchor 20,");
+}
+
+static void a_false_outcome_root_is_a_contradiction(void **state)
+{
+	const struct hash roots[3] = {abi_number_word(10), {{0}}, {{1}}};
+
+	(void)state;
+	emit(ANCHORED, 10, json_data(roots, sizeof(roots)));
+	world.made_ms[10] = 100;
+	expect(ANCHORS_CONTRADICTED, "anchor 10,");
+}
+
+static void only_a_node_that_is_not_in_sync_is_behind(void **state)
+{
+	(void)state;
+	make_anchor(10, 100);
+	store_anchor(20);
+	world.final--;
+	expect(ANCHORS_MATCH, "up to height 10");
+	world.final++;
+	expect(ANCHORS_BEHIND, "anchor 20");
+	world.history.current_to = world.final;
+	expect(ANCHORS_CONTRADICTED, "anchor 20,");
+}
+
+static void a_gap_explains_nothing_after_the_next_anchor(void **state)
+{
+	(void)state;
+	world.history.gap = (struct history_gap){1000, 61000};
+	make_anchor(10, 100);
+	store_anchor(20);
+	store_anchor(25);
+	make_anchor(30, 62000);
+	expect(ANCHORS_ACKNOWLEDGED, "anchor 20 and 1 more; the last recorded "
+				     "gap is from 1970-01-01 00:00:01 to "
+				     "1970-01-01 00:01:01 UTC");
+	store_anchor(40);
+	make_anchor(50, 63000);
+	expect(ANCHORS_CONTRADICTED, "anchor 40,");
+	expect(ANCHORS_CONTRADICTED, "anchor 40,");
+}
+
+static void a_dropped_anchor_is_still_named(void **state)
+{
+	(void)state;
+	store_anchor(20);
+	make_anchor(30, 300);
+	expect(ANCHORS_CONTRADICTED, "anchor 20,");
+	emit("AnchorDropped(uint64)", 20, json_string("0x"));
+	expect(ANCHORS_ACKNOWLEDGED,
+	       "anchor 20, which the network has dropped");
+}
+
+static void anchors_of_other_networks_are_ignored(void **state)
+{
+	(void)state;
+	world.network = OTHER;
+	store_anchor(5);
+	expect(ANCHORS_FOREIGN, "another network");
+	hand_over(OURS);
+	make_anchor(10, 100);
+	expect(ANCHORS_MATCH, "up to height 10");
+	hand_over(OTHER);
+	store_anchor(7);
+	read_log(true);
+	expect(ANCHORS_MATCH, "up to height 10");
+}
+
+static void omitted_logs_prove_nothing_but_a_contradiction(void **state)
+{
+	(void)state;
+	make_anchor(10, 100);
+	world.oldest_block = world.head;
+	expect(ANCHORS_NOT_PROVEN, "omits old logs");
+	make_anchor(20, 200);
+	expect(ANCHORS_NOT_PROVEN, "omits old logs");
+	world.oldest_block = 0;
+	read_log(true);
+	expect(ANCHORS_MATCH, "up to height 20");
+	world.last_anchor = 30;
+	expect(ANCHORS_NOT_PROVEN, "omits the event of anchor 30");
+	world.made_ms[20] = 0;
+	expect(ANCHORS_CONTRADICTED, "anchor 20,");
+}
+
+static void an_anchor_that_the_chain_reverts_is_forgotten(void **state)
+{
+	(void)state;
+	make_anchor(10, 100);
+	store_anchor(5);
+	world.final--;
+	expect(ANCHORS_CONTRADICTED, "anchor 5,");
+	json_array_remove(world.logs, json_array_size(world.logs) - 1);
+	expect(ANCHORS_MATCH, "up to height 10");
+}
+
+static void
+a_saved_log_reads_only_new_blocks_and_notices_a_restore(void **state)
+{
+	struct bytes saved;
+
+	(void)state;
+	for (uint64_t height = 1; height <= 1500; height++)
+		make_anchor(height, height);
+	expect(ANCHORS_MATCH, "up to height 1500");
+	assert_int_equal(world.check.matched.count, 1500);
+	assert_int_equal(world.log.count, 1);
+	saved = anchor_log_encode(&world.log);
+	anchor_log_fini(&world.log);
+	world.log.final = 0;
+	world.log.gateway.b[1] = 1;
+	assert_false(anchor_log_decode(&world.log, saved));
+	world.log.gateway.b[1] = 0;
+	assert_false(anchor_log_decode(
+		&world.log, (struct bytes){saved.data, saved.size - 1}));
+	assert_true(anchor_log_decode(&world.log, saved));
+	free((void *)saved.data);
+
+	world.made_ms[1500] = 0;
+	make_anchor(1600, 1600);
+	expect(ANCHORS_CONTRADICTED, "anchor 1500,");
+	assert_int_equal(world.lowest_requested, world.head);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+TEST_SUITE(test_anchor_check)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(a_later_anchor_does_not_hide_a_rollback),
+		TEST(a_false_outcome_root_is_a_contradiction),
+		TEST(only_a_node_that_is_not_in_sync_is_behind),
+		TEST(a_gap_explains_nothing_after_the_next_anchor),
+		TEST(a_dropped_anchor_is_still_named),
+		TEST(anchors_of_other_networks_are_ignored),
+		TEST(omitted_logs_prove_nothing_but_a_contradiction),
+		TEST(an_anchor_that_the_chain_reverts_is_forgotten),
+		TEST(a_saved_log_reads_only_new_blocks_and_notices_a_restore),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
