@@ -70,9 +70,9 @@ struct bulk_run {
 	uint32_t lost; /* connections, each with a node that ended */
 };
 
-/* Send all; a node that is busy is asked again, and what a node that ends did
- * not answer goes through another one. ERR_UNREACHABLE when none is left,
- * ERR_TIMEOUT when answers are missing. */
+/* Send all; after `busy`, sending pauses as requested and resumes, and what a
+ * node that ends did not answer goes through another one. ERR_UNREACHABLE when
+ * none is left, ERR_TIMEOUT when answers are missing. */
 enum err bulk_send(struct bulk *b, struct bulk_run *run,
 		   struct err_text *text) MUST_USE;
 

@@ -29,6 +29,7 @@
 #define SPREAD_US_PER_VOTER    10000u
 #define SPREAD_MAX_US	       (120 * SECOND_US)
 #define PROOF_LAG_US	       (3 * SECOND_US)
+#define BUSY_PATIENCE_US       (30 * SECOND_US)
 #define BACKOFF_US	       250000u
 #define CHECKPOINT_WAIT_MAX_MS 5000u
 #define ALL_EVENTS	       "events?types=block,tx,ballot,tally"
@@ -407,8 +408,14 @@ static void on_response(struct http_exchange *exchange, unsigned status,
 		send_step(p, call, call->step); /* as browsers do */
 		return;
 	}
-	if ((status != 200 && !is_early) ||
-	    (is_batch(call->step) && strstr(body, "{\"error\":")))
+	if (is_submission && status == 503 && strstr(body, "\"busy\"") &&
+	    clock_mono_us() < p->click_us + BUSY_PATIENCE_US) {
+		/* As in the app. The pause counts towards the finality. */
+		p->due_us[p->act] = clock_mono_us() + SECOND_US +
+				    random_below(p->crowd, SECOND_US / 2);
+		p->has_failed = true;
+	} else if ((status != 200 && !is_early) ||
+		   (is_batch(call->step) && strstr(body, "{\"error\":")))
 		count_failure(p, call->step, status);
 	if (status == 200 && !is_submission)
 		latencies_add(&p->crowd->report->reading, p->round_us,

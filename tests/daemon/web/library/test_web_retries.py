@@ -14,14 +14,20 @@ from lib.unsteady import Fault, UnsteadyProxy
 
 LIMIT = Fault(429, "1", body=json.dumps({"error": {"message": "too many requests", "data": {
     "name": "too_many_requests", "retry_after_ms": 300}}}).encode())
+BUSY = Fault(503, "1", body=json.dumps({"error": {"message": "busy", "data": {
+    "name": "busy", "retry_after_ms": 300}}}).encode())
 
 
 def check_ballot(app: App, proxy: UnsteadyProxy) -> None:
     app.sign_in("bob_dev")
     proxy.plan({"batch": [LIMIT],
-                "tx.submit": [LIMIT, Fault(504, delivered=True)], "receipt.get": [Fault(502)]})
+                "tx.submit": [LIMIT] + [BUSY] * 100, "receipt.get": [Fault(502)]})
     app.go("/proposal/1")
     app.vote("For")
+    app.wait("a busy ballot is repeated", lambda: len(proxy.requests["tx.submit"]) > 3)
+    require("Your vote is recorded" not in app.run("return document.body.innerText"),
+            "a busy ballot is not shown as cast")
+    proxy.faults["tx.submit"] = [Fault(504, delivered=True)]
     app.look("vote-after-retries", "Your vote is recorded")
     expect("faults left", any(proxy.faults.values()), False)
     expect("ballots", len({each.body for each in proxy.requests["tx.submit"]}), 1)
