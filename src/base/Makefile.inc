@@ -8,6 +8,7 @@ libbase_a_SOURCES = \
 	src/base/bytes.c src/base/bytes.h \
 	src/base/clock.c src/base/clock.h \
 	src/base/clock_sync.c src/base/clock_sync.h \
+	src/base/network_time.c src/base/network_time.h \
 	src/base/container.c src/base/container.h \
 	src/base/decimal.c src/base/decimal.h \
 	src/base/descriptors.c src/base/descriptors.h \

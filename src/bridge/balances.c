@@ -1,7 +1,7 @@
 #include "bridge/balances.h"
 
 #include "admin/json/json.h"
-#include "base/clock.h"
+#include "base/network_time.h"
 #include "bridge/contract_calls.h"
 #include "bridge/effects.h"
 #include "bridge/mainchain.h"
@@ -82,7 +82,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	if (json_array_size(answers) == COIN_ANSWERS &&
 	    view_number(&enabled, json_array_get(answers, COIN_MODULE)))
 		json_put(o, "module_enabled", json_boolean(enabled != 0));
-	json_put(o, "read_ms", json_u64(clock_wall_ms()));
+	json_put(o, "read_ms", json_u64(network_time_ms()));
 	shared_read_end(context, ERR_OK, o);
 }
 

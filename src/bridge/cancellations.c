@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "bridge/chain_tasks.h"
 #include "bridge/delayed_batches.h"
 #include "bridge/gateway_head.h"
@@ -126,7 +127,7 @@ static bool would_be_abandoned(const struct chain_task *t)
 	const uint64_t halfway_ms =
 		b->deadline_s * MS_SECOND / 2 + batch_abandon_ms(g, b) / 2;
 
-	return (clock_wall_ms() >= halfway_ms &&
+	return (network_time_ms() >= halfway_ms &&
 		governance_closing_is_decided(g, client_state(c))) ||
 	       (client_state(c)->closing && t->hold.retried_until_s != 0);
 }

@@ -1,7 +1,7 @@
 #include "bridge/foreign.h"
 
-#include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "bridge/gateway_head.h"
 #include "bridge/log_range.h"
 #include "bridge/mainchain.h"
@@ -105,7 +105,7 @@ static uint64_t epoch_of(const struct bridge_chain *c,
 bool foreign_is_sure(const struct bridge_chain *c, uint64_t seen_ms)
 {
 	return ledger_last_block(c->main->host.ledger)->time_ms >= seen_ms ||
-	       clock_wall_ms() >= seen_ms + CUT_OFF_MS;
+	       network_time_ms() >= seen_ms + CUT_OFF_MS;
 }
 
 void foreign_look(struct bridge_chain *c)

@@ -30,7 +30,7 @@ void foreign_look(struct bridge_chain *c);
 /* The gateway took another chain batch under that nonce than the state has. */
 void foreign_note(struct bridge_chain *c, uint64_t nonce);
 /* Whether the state is recent enough to include a chain batch that was seen
- * finalised at the wall-clock time `seen_ms`. */
+ * finalised at the network time `seen_ms`. */
 bool foreign_is_sure(const struct bridge_chain *c, uint64_t seen_ms);
 /* Whether the keys that signed a foreign chain batch still form a quorum. */
 bool foreign_problem(const struct bridge_chain *c, struct err_text *text);

@@ -2,7 +2,7 @@
 
 #include "admin/json/json.h"
 #include "base/arena.h"
-#include "base/clock.h"
+#include "base/network_time.h"
 #include "bridge/mainchain.h"
 #include "chain/abi.h"
 #include "chain/values.h"
@@ -43,7 +43,7 @@ static void on_account(void *context, enum err e, const json_t *results,
 		 json_boolean(json_string_length(code) > strlen("0x")));
 	json_put(o, "balance_wei", json_u256(&balance));
 	json_put(o, "nonce", json_u64(nonce));
-	json_put(o, "read_ms", json_u64(clock_wall_ms()));
+	json_put(o, "read_ms", json_u64(network_time_ms()));
 	shared_read_end(context, ERR_OK, o);
 }
 

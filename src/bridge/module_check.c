@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "bridge/chain_tasks.h"
 #include "bridge/contract_calls.h"
 #include "bridge/mainchain.h"
@@ -116,10 +117,10 @@ static void on_head(void *context, enum err e, const json_t *header,
 
 	(void)data;
 	(void)text;
-	m->asking =
-		finalised != 0 && read_header(&m->head, header) &&
-		m->head.number >= finalised &&
-		m->head.time_s >= clock_wall_ms() / MS_SECOND - HEAD_AGE_MAX_S;
+	m->asking = finalised != 0 && read_header(&m->head, header) &&
+		    m->head.number >= finalised &&
+		    m->head.time_s >=
+			    network_time_ms() / MS_SECOND - HEAD_AGE_MAX_S;
 	if (!m->asking)
 		return;
 

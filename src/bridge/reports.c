@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "base/protocol.h"
 #include "bridge/canceller.h"
 #include "bridge/chain_tasks.h"
@@ -361,7 +362,7 @@ static void on_log(void *context, const struct chain_log *log)
 	chain_event_decode(&event, log);
 	s = mem_alloc(sizeof(*s));
 	s->client = c;
-	s->seen_ms = clock_wall_ms();
+	s->seen_ms = network_time_ms();
 	note_event(s, &event);
 	s->since_ms = clock_mono_ms();
 	s->report.chain = c->config->chain_id;

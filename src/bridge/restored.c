@@ -1,6 +1,6 @@
 #include "bridge/restored.h"
 
-#include "base/clock.h"
+#include "base/network_time.h"
 #include "base/protocol.h"
 #include "bridge/chain_tasks.h"
 #include "bridge/gateway_head.h"
@@ -152,7 +152,7 @@ bool restored_blocks_withdrawals(const struct chain_task *t)
 		t->hold.until_s != 0 &&
 		mainchain_protocol(t->client->main) >= PROTOCOL_DELAY_REPORTS;
 
-	return !will_be_reported && withdrawal_is_due(g, clock_wall_ms()) &&
+	return !will_be_reported && withdrawal_is_due(g, network_time_ms()) &&
 	       lost_nonce_first_open(g) == task_batch(t);
 }
 

@@ -10,7 +10,7 @@
 #include "admin/json/abi_text.h"
 #include "admin/json/json.h"
 #include "base/arena.h"
-#include "base/clock.h"
+#include "base/network_time.h"
 #include "base/protocol.h"
 #include "bridge/balance_trace.h"
 #include "bridge/balances.h"
@@ -423,7 +423,7 @@ static void on_simulated(void *context, enum err e, const json_t *result,
 	json_put(o, "calls", calls);
 	json_put(o, "changes", changes);
 	json_put(o, "treasury", treasury);
-	json_put(o, "read_ms", json_u64(clock_wall_ms()));
+	json_put(o, "read_ms", json_u64(network_time_ms()));
 	if (s->needs_trace)
 		json_put(o, "traced", json_string("unavailable"));
 	s->result = o;

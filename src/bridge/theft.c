@@ -1,7 +1,7 @@
 #include "bridge/theft.h"
 
-#include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "bridge/contract_calls.h"
 #include "bridge/counters.h"
 #include "bridge/foreign.h"
@@ -137,7 +137,7 @@ void theft_note_signers(struct bridge_chain *c, uint64_t epoch,
 	    !hash_equal(signers, &w->signers.hash)) {
 		w->signers.epoch = epoch;
 		w->signers.hash = *signers;
-		w->signers.seen_ms = clock_wall_ms();
+		w->signers.seen_ms = network_time_ms();
 		w->signers.readings = 0;
 	}
 	w->signers.readings++;
@@ -237,7 +237,7 @@ static void on_rotation_held(struct bridge_chain *c,
 	struct theft_watch *w = &c->theft;
 	struct forgery f = {
 		.block = log->block,
-		.seen_ms = clock_wall_ms(),
+		.seen_ms = network_time_ms(),
 		.kind = FORGED_ROTATION,
 		.number = log_topic_u64(log, 1),
 	};

@@ -28,7 +28,7 @@ enum forgery_kind {
 struct forgery {
 	uint64_t epoch; /* whose keys signed it; 0: there is none */
 	uint64_t block;
-	uint64_t seen_ms; /* wall clock */
+	uint64_t seen_ms; /* network time */
 	enum forgery_kind kind;
 	uint64_t number;     /* next gateway epoch, or nonce */
 	struct hash signers; /* of a rotation */
@@ -44,7 +44,7 @@ struct theft_watch {
 	struct {
 		uint64_t epoch;
 		struct hash hash;
-		uint64_t seen_ms; /* wall clock, of the first reading */
+		uint64_t seen_ms; /* network time, of the first reading */
 		unsigned readings;
 		bool foreign;
 	} signers;

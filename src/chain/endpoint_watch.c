@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/network_time.h"
 #include "chain/values.h"
 
 #include <stdlib.h>
@@ -198,7 +199,7 @@ static void on_blocks(void *context, enum err e, const json_t *results,
 		end_probe(p, e ? e : ERR_CHAIN_ANSWER);
 		return;
 	}
-	p->next.read_ms = clock_wall_ms();
+	p->next.read_ms = network_time_ms();
 	if (count > 1 && !read_block(&p->next.final, &p->final_ms,
 				     json_array_get(results, 0)))
 		p->next.final.known = false;

@@ -34,7 +34,7 @@ enum freshness_mining {
 /* The last observation of one endpoint. */
 struct freshness_sample {
 	struct freshness_block head, final;
-	uint64_t read_ms; /* by the wall clock */
+	uint64_t read_ms; /* by network_time_ms() */
 	enum freshness_mining mining;
 };
 

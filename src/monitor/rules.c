@@ -249,12 +249,13 @@ static const struct rule RULES[RULE_COUNT] = {
 	.for_s = 5 * MINUTE,
 	.summary = "This machine's clock differs from the validators' median "
 		"by {value}.",
-	.voters = "A single wrong clock does not affect any vote. "
-		"Transactions that take their time from this node may be "
-		"rejected as expired.",
+	.voters = "A single wrong clock does not affect any vote, because "
+		"the node uses the validators' median time instead.",
 	.command = "bcai-gov health",
 	.then = "The `clock` row shows whether the clock is ahead or behind. "
-		"Synchronise it with NTP. The node does not need a restart.",
+		"Either this clock or at least half of the validators' clocks "
+		"are wrong. Check the dates, and synchronise the wrong clocks "
+		"with NTP. No node needs a restart.",
 	.wake = "Page only if several validators report this alert.",
 },
 [RULE_DISK_ALMOST_FULL] = {

@@ -1,6 +1,6 @@
 #include "node/bridge_host.h"
 
-#include "base/clock.h"
+#include "base/network_time.h"
 #include "bridge/bridge.h"
 #include "node/archive/archive.h"
 #include "node/monitor/hooks.h"
@@ -78,7 +78,7 @@ static void alert(void *context, const char *kind, uint32_t proposal)
 	const struct admin_event ev = {
 		.type = ADMIN_EVENT_ALERT,
 		.height = commit_durable_height(n),
-		.time_ms = clock_wall_ms(),
+		.time_ms = network_time_ms(),
 		.proposal = proposal,
 		.reason = kind,
 	};

@@ -10,9 +10,9 @@
 #include "admin/json/genesis_json.h"
 #include "backup/unpack.h"
 #include "base/arena.h"
-#include "base/clock.h"
 #include "base/libc.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "base/protocol.h"
 #include "config/config_peers.h"
 #include "config/preflight.h"
@@ -685,7 +685,7 @@ static uint64_t own_now_ms(void *context)
 {
 	const struct node *n = context;
 	uint64_t block_ms = ledger_last_block(n->ledger)->time_ms;
-	uint64_t now_ms = clock_wall_ms();
+	uint64_t now_ms = network_time_ms();
 
 	return now_ms > block_ms ? now_ms : block_ms;
 }
@@ -821,6 +821,7 @@ static enum err open_modules(struct node *n, void (*on_loaded)(struct node *),
 	if (privacy_record_at_start(n->config, n->genesis, &why))
 		log_warn(NODE, "cannot record that the site is private: %s",
 			 why.text);
+	network_time_correct(0);
 	clock_hold_open(n);
 	drive_init(n);
 	commit_init(n);

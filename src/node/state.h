@@ -174,6 +174,11 @@ struct node {
 	"away) "                                                               \
 	"and restart; keys and sign log are kept; else restore a backup"
 
+/* A failed read does not prove that the data is corrupt. */
+#define NODE_CHECK_DISK                                                        \
+	"either the system failed the read, or db is corrupt; keep db, check " \
+	"the disk and the limit of open files, and run \"bcai-gov db check\""
+
 /* Why a process stops when there is a second one. */
 #define NODE_KEY_ELSEWHERE                                                     \
 	"two processes with one key would double-sign; start this node only "  \

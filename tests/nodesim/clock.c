@@ -1,6 +1,7 @@
 /* The clocks of a simulated host, and its measurements of the process. */
 #include "base/clock.h"
 #include "base/libc.h"
+#include "base/network_time.h"
 #include "node/monitor/internal.h"
 #include "tests/nodesim/host.h"
 #include "tests/nodesim/task.h"
@@ -18,6 +19,21 @@ int wrap_clock_gettime(clockid_t id, struct timespec *out)
 	*out = (struct timespec){(time_t)(us / SECOND),
 				 (long)(us % SECOND * 1000)};
 	return 0;
+}
+
+/* The correction belongs to a process, and the hosts share one. */
+WRAP(network_time_ms);
+uint64_t wrap_network_time_ms(void)
+{
+	const uint64_t offset = sim.host->network_offset_ms;
+
+	return offset ? offset + clock_mono_ms() : clock_wall_ms();
+}
+
+WRAP(network_time_correct);
+void wrap_network_time_correct(uint64_t now_ms)
+{
+	sim.host->network_offset_ms = now_ms ? now_ms - clock_mono_ms() : 0;
 }
 
 uint64_t sim_cpu_us(void)

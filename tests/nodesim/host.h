@@ -30,6 +30,7 @@ struct host {
 	uint64_t sync_delay;
 	uint64_t token_delay; /* 0: the key is in a file */
 	int64_t clock_error_ms;
+	uint64_t network_offset_ms; /* of network_time_ms() */
 	uint64_t booted;
 
 	uint64_t frozen_until, disk_stalled_until, slow_disk_delay;

@@ -1,9 +1,9 @@
 /* The methods behind --dry-run, which check a request without executing it. */
 #include "admin/methods/values.h"
 
-#include "base/clock.h"
 #include "governance/authority/exposure.h"
 #include "base/hex.h"
+#include "base/network_time.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/register.h"
 #include "ledger/ledger.h"
@@ -52,7 +52,7 @@ static enum err check_tx(struct rpc_call *call, struct bytes raw)
 	e = codec_tx_decode(&tx, &arena, &any_network, raw, &call->text);
 	if (!e) {
 		e = ledger_admit(call_ledger(call), &account, &tx,
-				 clock_wall_ms(), &call->text);
+				 network_time_ms(), &call->text);
 		if (e)
 			exposure_advise(
 				call_governance(call),

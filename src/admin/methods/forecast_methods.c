@@ -3,7 +3,7 @@
 #include "admin/json/meeting_json.h"
 #include "admin/methods/forecast_methods.h"
 #include "base/arena.h"
-#include "base/clock.h"
+#include "base/network_time.h"
 #include "governance/authority/forecast.h"
 #include "governance/authority/short_vote.h"
 #include "ledger/ledger.h"
@@ -13,7 +13,7 @@
 uint64_t call_now_ms(const struct rpc_call *call)
 {
 	const uint64_t block_ms = ledger_last_block(call_ledger(call))->time_ms;
-	const uint64_t clock_ms = clock_wall_ms();
+	const uint64_t clock_ms = network_time_ms();
 
 	return clock_ms > block_ms ? clock_ms : block_ms;
 }

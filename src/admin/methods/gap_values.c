@@ -1,6 +1,6 @@
 #include "admin/methods/gap_values.h"
 
-#include "base/clock.h"
+#include "base/network_time.h"
 
 /* Bounds the work for each row of a list. */
 #define REPETITION_SEARCH_MAX 4096u
@@ -73,7 +73,7 @@ uint64_t recent_loss_ms(const struct rpc_call *call)
 
 	put_last_gap(call, gap);
 	if (json_get_number(gap, "restored_ms") + RESTORE_NOTICE_MS <
-	    clock_wall_ms())
+	    network_time_ms())
 		return 0;
 	return json_get_number(gap, "lost_from_ms");
 }

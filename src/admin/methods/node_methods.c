@@ -6,7 +6,7 @@
 #include "base/arena.h"
 #include "governance/governance.h"
 #include "admin/methods/gap_values.h"
-#include "base/clock.h"
+#include "base/network_time.h"
 #include "governance/meetings/meeting.h"
 
 #include <stdlib.h>
@@ -90,7 +90,8 @@ static json_t *instance_value(void)
 static bool has_meeting_in_session(struct rpc_call *call)
 {
 	return call->server->backend->ledger &&
-	       governance_is_in_session(call_governance(call), clock_wall_ms());
+	       governance_is_in_session(call_governance(call),
+					network_time_ms());
 }
 
 enum err rpc_NODE_STATUS_handler(struct rpc_call *call)

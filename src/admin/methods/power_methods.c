@@ -4,8 +4,8 @@
 
 #include "admin/methods/values.h"
 #include "admin/power_request.h"
-#include "base/clock.h"
 #include "base/hex.h"
+#include "base/network_time.h"
 #include "ledger/ledger.h"
 
 #include <inttypes.h>
@@ -90,7 +90,7 @@ static bool is_given(const struct rpc_call *call, const char *name)
 static uint64_t now_ms(const struct rpc_call *call)
 {
 	const uint64_t block_ms = ledger_last_block(call_ledger(call))->time_ms;
-	const uint64_t wall_ms = clock_wall_ms();
+	const uint64_t wall_ms = network_time_ms();
 
 	return wall_ms > block_ms ? wall_ms : block_ms;
 }

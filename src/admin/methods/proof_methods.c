@@ -6,6 +6,7 @@
 #include "admin/methods/values.h"
 #include "admin/server/paused_calls.h"
 #include "base/clock.h"
+#include "base/network_time.h"
 #include "ledger/ledger.h"
 
 #include <stdlib.h>
@@ -90,9 +91,10 @@ static uint64_t checkpoint_in_ms(const struct admin_server *s)
 		return 0;
 	/* The checkpoint does not wait for a clock that is behind block time.
 	 */
-	if (ledger_last_block(l)->time_ms > clock_wall_ms() + MS_SECOND)
+	if (ledger_last_block(l)->time_ms > network_time_ms() + MS_SECOND)
 		return 0;
-	return clock_span_ms(clock_wall_ms(), ledger_checkpoint_deadline_ms(l));
+	return clock_span_ms(network_time_ms(),
+			     ledger_checkpoint_deadline_ms(l));
 }
 
 /* In a crowd, few ballots are in a block that has a checkpoint, so almost every

@@ -7,8 +7,8 @@
 #include "admin/json/action_json.h"
 #include "admin/methods/values.h"
 #include "admin/proven/proven.h"
-#include "base/clock.h"
 #include "base/hex.h"
+#include "base/network_time.h"
 #include "crypto/table_hash.h"
 #include "ledger/ledger.h"
 
@@ -41,7 +41,7 @@ enum err rpc_NETWORK_GET_handler(struct rpc_call *call)
 	const struct named_trustees *named =
 		&governance_settings(call_governance(call))->trustees;
 	const struct ledger_block *last = ledger_last_block(call_ledger(call));
-	const uint64_t now_ms = clock_wall_ms();
+	const uint64_t now_ms = network_time_ms();
 	json_t *o = json_object();
 
 	json_put(o, "genesis_hash",

@@ -173,8 +173,8 @@ static const struct rpc_field NETWORK_GET_RESULT[] = {
 	{"protocol", "number", UNIT_ID,
 	 "Protocol version under which transactions are currently admitted"},
 	{"now_ms", "time", UNIT_TIME,
-	 "Current time on the node's clock, or the timestamp of the latest "
-	 "block if that is later"},
+	 "Current time, corrected by the validators' clocks, or the timestamp "
+	 "of the latest block if that is later"},
 	{"trustees[]", "hash or absent", UNIT_KEY,
 	 "Node keys of the named trustees of hidden votes; absent if the "
 	 "validators are the trustees"},

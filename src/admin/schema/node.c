@@ -50,7 +50,8 @@ static const struct rpc_field NODE_STATUS_RESULT[] = {
 	{"note", "string", UNIT_NONE,
 	 "Reason why the node is not signing; empty if there is nothing to "
 	 "report"},
-	{"now_ms", "time", UNIT_TIME, "Current time on the node's clock"},
+	{"now_ms", "time", UNIT_TIME,
+	 "Current time, corrected by the validators' clocks"},
 	{"clock_ahead_ms", "number or null", UNIT_DURATION,
 	 "Offset of the node's clock from the median of the validators' "
 	 "clocks, negative if it is behind; null if too few validators have "
@@ -140,7 +141,8 @@ static const struct rpc_field NODE_OVERVIEW_RESULT[] = {
 	 "Access level of the caller: operator, reader or public. Public "
 	 "callers get neither alerts about the host nor the reason why a "
 	 "validator is not signing"},
-	{"now_ms", "time", UNIT_TIME, "Current time on the node's clock"},
+	{"now_ms", "time", UNIT_TIME,
+	 "Current time, corrected by the validators' clocks"},
 	{"height", "decimal", UNIT_HEIGHT,
 	 "Height of the latest finalised block that is stored"},
 	{"peers", "number", UNIT_COUNT, "Number of connected peers"},

@@ -10,6 +10,7 @@
 #include "admin/methods/values.h"
 #include "base/clock.h"
 #include "base/hex.h"
+#include "base/network_time.h"
 #include "crypto/keyed_uthash.h"
 #include "governance/members/readers.h"
 #include "governance/power/power.h"
@@ -66,7 +67,7 @@ static void send_revocation(const struct admin_server *s, json_t *keys)
 
 static void review(struct admin_server *s)
 {
-	const uint64_t now_ms = clock_wall_ms();
+	const uint64_t now_ms = network_time_ms();
 	struct granted_key *k, *next;
 	json_t *revoked = json_array();
 
@@ -214,7 +215,8 @@ static const struct register_act *appealable_act(const struct admin_server *s,
 		governance_act_against_key(g, &k->key, k->account);
 
 	return a && governance_may_appeal(g, a, true) &&
-			       clock_wall_ms() < governance_appeal_end_ms(g, a)
+			       network_time_ms() <
+				       governance_appeal_end_ms(g, a)
 		       ? a
 		       : NULL;
 }
@@ -278,7 +280,7 @@ enum err access_handler(struct rpc_call *call)
 	const char *grant = PUBLIC_GRANT_READ;
 
 	call_key(call, "key", &k.key);
-	if (may_read(s, &k, clock_wall_ms()))
+	if (may_read(s, &k, network_time_ms()))
 		remember(s, &k);
 	else if (has_signed(call, &k) ||
 		 (json_get_flag(call->params, "power") &&

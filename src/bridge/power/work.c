@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "base/span.h"
 #include "bridge/mainchain.h"
 #include "monitor/readings.h"
@@ -81,7 +82,7 @@ uint64_t power_now_ms(const struct power_work *w)
 {
 	const uint64_t block_ms =
 		ledger_last_block(w->main->host.ledger)->time_ms;
-	const uint64_t wall_ms = clock_wall_ms();
+	const uint64_t wall_ms = network_time_ms();
 
 	return wall_ms > block_ms ? wall_ms : block_ms;
 }

@@ -4,6 +4,7 @@
 #include "admin/server/public.h"
 #include "base/clock.h"
 #include "base/hex.h"
+#include "base/network_time.h"
 #include "http/server.h"
 #include "http/events/streams.h"
 
@@ -268,7 +269,7 @@ static enum err check(struct request *r, struct err_text *text)
 		*pass = *known;
 	else if (!read_pass_parse(pass, given.chars, given.size))
 		return err_set(text, ERR_PASS_INVALID, "it is malformed");
-	e = read_pass_check_time(pass, clock_wall_ms(), text);
+	e = read_pass_check_time(pass, network_time_ms(), text);
 	if (!e)
 		e = check_scope(r, text);
 	if (e)
@@ -335,7 +336,7 @@ enum err gate_identify(struct request *r, struct err_text *text)
 		return ERR_PASS_REQUIRED;
 	if (!read_pass_parse(&r->ticket.pass, given.chars, given.size))
 		return err_set(text, ERR_PASS_INVALID, "it is malformed");
-	e = read_pass_check_time(&r->ticket.pass, clock_wall_ms(), text);
+	e = read_pass_check_time(&r->ticket.pass, network_time_ms(), text);
 	if (!e)
 		e = check_scope(r, text);
 	return e ? e : check_signature(r, text);

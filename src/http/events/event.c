@@ -46,7 +46,7 @@ static const struct rpc_field STATUS_EVENT[] = {
 	 "As in node.status; also false if the node is not responding"},
 	{"quorum", "boolean or absent", UNIT_NONE, "As in node.status"},
 	{"now_ms", "time", UNIT_TIME,
-	 "Time of this status on the node's clock"},
+	 "Time of this status, corrected by the validators' clocks"},
 	{"voters", "number", UNIT_COUNT, "Number of accounts"},
 	{"lost_from_ms", "time or absent", UNIT_TIME, "As in node.status"},
 	{"restored_ms", "time or absent", UNIT_TIME, "As in node.status"},

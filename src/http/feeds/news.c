@@ -5,6 +5,7 @@
 #include "admin/json/json.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/network_time.h"
 #include "http/feeds/counts.h"
 #include "http/feeds/digest.h"
 
@@ -139,7 +140,7 @@ static bool take_status(struct digest *d, struct buffer *out, json_t *status)
 
 	n->status = json_incref(status);
 	n->items = json_array();
-	n->now_ms = clock_wall_ms();
+	n->now_ms = network_time_ms();
 	n->spans = buffer_new("", 0);
 	n->feed = (struct atom_feed){
 		.words = d->words,

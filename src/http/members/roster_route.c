@@ -1,8 +1,8 @@
 /* Handler for /people, through which registrars read and change the roster
  * (SPEC http 13). A body is parsed only after its sender is authenticated. */
-#include "base/clock.h"
 #include "base/files.h"
 #include "base/hex.h"
+#include "base/network_time.h"
 #include "http/members/roster.h"
 #include "http/server.h"
 
@@ -67,7 +67,7 @@ static enum err change(const struct request *r, json_t *roster,
 	json_auto_t *changes = json_loadb(body->data, body->size,
 					  JSON_REJECT_DUPLICATES, NULL);
 
-	e = roster_change(roster, changes, clock_wall_ms(), text);
+	e = roster_change(roster, changes, network_time_ms(), text);
 	if (!e)
 		e = file_make_folder(dir, r->connection->server->data_dir,
 				     ROSTER_DIRECTORY, text);

@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "http/transport/http2_head.h"
 #include "http/server.h"
 
@@ -382,7 +383,7 @@ static int on_sent(nghttp2_session *library, const nghttp2_frame *frame,
 
 static nghttp2_nv date_header(struct http2_shared *all)
 {
-	const time_t now = (time_t)(clock_wall_ms() / 1000);
+	const time_t now = (time_t)(network_time_ms() / 1000);
 	nghttp2_nv header;
 	struct tm tm;
 

@@ -7,6 +7,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/log_level.h"
+#include "base/network_time.h"
 #include "net/peer_check.h"
 #include "base/protocol.h"
 #include "chain/describe.h"
@@ -109,7 +110,7 @@ static void get_status(void *ctx, struct admin_status *out)
 	out->view = c.view;
 	out->height = commit_durable_height(n);
 	out->block_time_ms = commit_durable_time_ms(n);
-	out->now_ms = clock_wall_ms();
+	out->now_ms = network_time_ms();
 	out->clock_compared = clocks_ahead_ms(n, &out->clock_ahead_ms);
 	out->sync_target =
 		n->sync.target > last->height ? n->sync.target : last->height;

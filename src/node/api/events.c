@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "base/protocol.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/meetings/meeting.h"
@@ -372,7 +373,7 @@ void backend_publish_peer(struct node *n, const struct public_key *peer,
 {
 	const struct admin_event ev = {.type = ADMIN_EVENT_PEER,
 				       .height = commit_durable_height(n),
-				       .time_ms = clock_wall_ms(),
+				       .time_ms = network_time_ms(),
 				       .account = *peer,
 				       .reason = up ? "up" : "down"};
 

@@ -6,6 +6,7 @@
 #include "node/api/health.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/network_time.h"
 #include "base/protocol.h"
 #include "base/span.h"
 #include "monitor/rules.h"
@@ -211,7 +212,7 @@ static const char *span_since(char out[SPAN_BYTES], const struct node *n,
 
 	if (blockstore_header(n->store, &header, height) != ERR_OK)
 		return "some time";
-	return span_text(out, clock_span_ms(header.time_ms, clock_wall_ms()));
+	return span_text(out, clock_span_ms(header.time_ms, network_time_ms()));
 }
 
 /* List inactive validators. Absence does not remove a validator from the set,

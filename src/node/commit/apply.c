@@ -263,7 +263,7 @@ static bool next_batch(struct apply *a)
 			  "%s",
 			  (unsigned long long)ref->sequence,
 			  label_of_origin(label, a->n, ref->origin),
-			  NODE_RENEW_STORE);
+			  e == ERR_IO ? NODE_CHECK_DISK : NODE_RENEW_STORE);
 		return false;
 	}
 	a->next_tx = 0;

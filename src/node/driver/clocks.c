@@ -5,6 +5,7 @@
 #include "node/driver/clocks.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "base/protocol.h"
 #include "base/span.h"
 #include "consensus/clocks.h"
@@ -64,12 +65,20 @@ static void heed_setting(struct node *n)
 uint64_t clocks_now_ms(struct node *n)
 {
 	int64_t median = n->clocks.median_ms + (int64_t)clock_mono_ms();
-	uint64_t own = clock_wall_ms();
+	const uint64_t own = clock_wall_ms();
+	uint64_t corrected = own;
 
 	heed_setting(n);
 	if (n->clocks.known)
-		own = clocks_hold(own, (uint64_t)median, drift_ms(n));
-	return clock_hold_check(n, own);
+		corrected = clocks_hold(own, (uint64_t)median, drift_ms(n));
+
+	const uint64_t now = clock_hold_check(n, corrected);
+
+	/* A waiting validator distrusts the median, and the operator confirms
+	 * the machine's clock. */
+	network_time_correct(
+		corrected == own || n->clock_hold.is_active ? 0 : corrected);
+	return now;
 }
 
 /* SPEC consensus 15 */
@@ -159,11 +168,30 @@ static void compare(struct node *n, const struct clock_reading *readings,
 	tell(n, &n->clocks.own, "the clock of this machine");
 }
 
+/* The median of two equal groups is the time of the earlier group, which is no
+ * evidence that this group is right. */
+static bool is_split(const struct node *n, const struct clock_reading *readings,
+		     int64_t median_ms)
+{
+	uint64_t near = 0, far = 0;
+
+	for (uint32_t v = 0; v < n->voters.count; v++) {
+		if (!readings[v].known)
+			continue;
+		if (clocks_is_wrong(clocks_apart(&readings[v], median_ms),
+				    drift_ms(n)))
+			far += n->voters.voters[v].weight;
+		else
+			near += n->voters.voters[v].weight;
+	}
+	return far >= near;
+}
+
 #define EARLY_BYTES (SPAN_BYTES + 180)
 
 /* True if the last block's time is further ahead of the median than the drift
- * bound can explain. The validators' clocks were then ahead when the block was
- * made. `out` receives a message, or "" if false. */
+ * bound can explain. The validators' clocks are behind now, or were ahead when
+ * the block was made. `out` receives a message, or "" if false. */
 static bool is_block_early(const struct node *n, char out[EARLY_BYTES])
 {
 	uint64_t median =
@@ -176,8 +204,8 @@ static bool is_block_early(const struct node *n, char out[EARLY_BYTES])
 		return false;
 	snprintf(out, EARLY_BYTES,
 		 "block time is %s ahead of the validators' clocks, so "
-		 "votes end late; if the date is right, wait or roll back to a "
-		 "backup from before the jump; see doc/operations/clock.md",
+		 "votes end late; either those clocks are behind, or a block "
+		 "has a future date; see doc/operations/clock.md",
 		 span_text(span, block - median));
 	return true;
 }
@@ -210,6 +238,7 @@ void clocks_on_second(struct node *n)
 	c->known = clocks_median(&ahead, &n->voters, readings);
 	c->median_ms = own_ms() + ahead;
 	if (c->known) {
+		c->is_split = is_split(n, readings, ahead);
 		compare(n, readings, ahead);
 		tell_block_time(n);
 	}
@@ -264,6 +293,13 @@ bool clocks_look(const struct node *n, char *out, size_t size)
 	}
 	wrong = clocks_is_wrong(ahead, drift_ms(n));
 	name_others(n, others, sizeof(others));
+	if (n->clocks.is_split) {
+		snprintf(out, size,
+			 "the validators' clocks disagree, and either group "
+			 "may be wrong; check the date on every validator%s",
+			 others);
+		return false;
+	}
 	then = is_block_early(n, early) ? "; " : "";
 	if (clocks_agree(ahead, drift_ms(n)))
 		snprintf(out, size,
@@ -275,8 +311,11 @@ bool clocks_look(const struct node *n, char *out, size_t size)
 			 "this machine's clock is %s the validators' median "
 			 "time%s%s%s%s",
 			 apart_text(text, ahead),
-			 wrong ? "; synchronise it with NTP" : "", then, early,
-			 others);
+			 wrong && !early[0]
+				 ? "; either it or most of their clocks are "
+				   "wrong; check the dates, and use NTP"
+				 : "",
+			 then, early, others);
 	return !wrong && !early[0];
 }
 

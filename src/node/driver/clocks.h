@@ -17,13 +17,15 @@ struct clock_told {
 struct clocks_state {
 	int64_t own_ms;	    /* wall clock minus monotonic clock */
 	bool known;	    /* a quorum has reported its clocks */
+	bool is_split;	    /* at least half of them are far from the median */
 	int64_t median_ms;  /* their median minus monotonic clock */
 	int64_t went_by_ms; /* likewise, the time that timers were set by */
 	struct clock_told own, of[VOTERS_MAX];
 	struct lasting early; /* block time is ahead of the median */
 };
 
-/* The time for blocks and deadlines. Everything else uses clock_wall_ms(). */
+/* The time for blocks and deadlines. It also updates network_time_ms(), which
+ * differs only while the validator waits for its clock. */
 uint64_t clocks_now_ms(struct node *n);
 /* Whether a pending checkpoint needs further blocks, because block time is
  * ahead and so advances by only 1 ms with each block. */
@@ -38,8 +40,8 @@ void clocks_on_second(struct node *n);
 /* Validators have new indexes, so their measurements are dropped. */
 void clocks_on_epoch(struct node *n);
 /* Write the text of the `clock` health check, including other validators with
- * wrong clocks. Returns false if the local clock is wrong or block time is
- * ahead of the validators' clocks. */
+ * wrong clocks. Returns false if the local clock is wrong, no majority of the
+ * clocks agrees, or block time is ahead of the validators' clocks. */
 bool clocks_look(const struct node *n, char *out, size_t size);
 
 #endif

@@ -4,8 +4,8 @@
 #include "node/driver/evidence.h"
 #include "base/arena.h"
 #include "base/assert.h"
-#include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "base/protocol.h"
 #include "ledger/batch_fault.h"
 #include "ledger/vouch.h"
@@ -126,7 +126,7 @@ void evidence_keep(struct node *n, const struct evidence *e)
 	struct admin_event event = {
 		.type = ADMIN_EVENT_EVIDENCE,
 		.height = commit_durable_height(n),
-		.time_ms = clock_wall_ms(),
+		.time_ms = network_time_ms(),
 		.reason = evidence_kind_name(e->kind),
 	};
 	struct write_job *job;

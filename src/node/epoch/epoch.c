@@ -5,8 +5,8 @@
 #include "node/state.h"
 
 #include "base/arena.h"
-#include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "config/config_peers.h"
 #include "node/commit/checkpoints.h"
 #include "node/epoch/later_epoch.h"
@@ -349,7 +349,7 @@ bool epoch_is_stuck(const struct node *n)
 	const uint64_t since_ms =
 		n->epoch.pending_ms ? n->epoch.pending_ms : next->made_ms;
 
-	return clock_wall_ms() > since_ms + STUCK_MS;
+	return network_time_ms() > since_ms + STUCK_MS;
 }
 
 /* True if the validator has an offence but was not removed yet because the set

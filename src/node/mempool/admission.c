@@ -2,7 +2,7 @@
 
 #include "node/mempool/admission.h"
 #include "base/assert.h"
-#include "base/clock.h"
+#include "base/network_time.h"
 #include "governance/authority/exposure.h"
 #include "governance/accounts/budget.h"
 #include "node/commit/commit.h"
@@ -31,7 +31,7 @@ static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 	if (drive_is_full(n) && !is_from_validator(n, tx))
 		return err_set(text, ERR_BUSY,
 			       "too many writes are waiting for the disk");
-	e = ledger_admit(n->ledger, NULL, tx, clock_wall_ms(), text);
+	e = ledger_admit(n->ledger, NULL, tx, network_time_ms(), text);
 	if (e)
 		exposure_advise(ledger_governance(n->ledger),
 				ledger_last_block(n->ledger)->height,
@@ -97,7 +97,7 @@ static uint64_t budget_left(void *context, const struct public_key *account)
 	limit = governance_param_global(governance_params(g),
 					PARAM_BYTES_PER_EPOCH);
 	used = ledger_bytes_used(n->ledger, account_of(n, account),
-				 clock_wall_ms());
+				 network_time_ms());
 	return used < limit ? limit - used : 0;
 }
 

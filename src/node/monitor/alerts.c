@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "node/api/backend.h"
 #include "node/monitor/control_watch.h"
 #include "node/monitor/coverage.h"
@@ -113,7 +114,7 @@ static void tell(void *arg, enum rule_id id, size_t series)
 
 void alerts_on_second(struct node *n)
 {
-	struct evaluator_time now = {clock_mono_ms(), clock_wall_ms()};
+	struct evaluator_time now = {clock_mono_ms(), network_time_ms()};
 
 	evaluator_step(&n->alerts->evaluator, monitor_latest(n), now, tell, n);
 }

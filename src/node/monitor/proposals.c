@@ -3,6 +3,7 @@
 #include "node/monitor/internal.h"
 
 #include "base/clock.h"
+#include "base/network_time.h"
 #include "base/span.h"
 #include "bridge/bridge.h"
 #include "governance/elections/progress.h"
@@ -25,7 +26,7 @@ void monitor_look_at_alerts(struct node *n)
 	while (m->alerts_seen < governance_alert_count(g)) {
 		const struct alert *a = governance_alert(g, ++m->alerts_seen);
 
-		if (clock_span_ms(a->time_ms, clock_wall_ms()) < MS_DAY)
+		if (clock_span_ms(a->time_ms, network_time_ms()) < MS_DAY)
 			m->detector_alerts[a->kind - 1]++;
 	}
 }

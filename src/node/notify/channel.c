@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 
 #define PAUSE_DOUBLINGS	  6u /* to 64 s */
 #define RETRY_AFTER_MAX_S 300u
@@ -61,7 +62,7 @@ void channel_init(struct channel *c, const char *name,
 	*c = (struct channel){.name = name, .courier = *how};
 	c->courier.done = on_done;
 	c->courier.context = c;
-	delivery_state_init(&c->delivery, stored, clock_wall_ms());
+	delivery_state_init(&c->delivery, stored, network_time_ms());
 }
 
 void channel_fini(struct channel *c)
@@ -75,7 +76,7 @@ void channel_turn(struct channel *c, const struct alert_origin *from)
 {
 	const uint64_t now_ms = clock_mono_ms();
 	const uint32_t old =
-		delivery_state_expire(&c->delivery, clock_wall_ms());
+		delivery_state_expire(&c->delivery, network_time_ms());
 	json_t *notice = delivery_state_next(&c->delivery), *message;
 
 	if (old)

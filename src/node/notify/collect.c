@@ -3,6 +3,7 @@
 #include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/network_time.h"
 #include "base/span.h"
 #include "config/alert_check.h"
 #include "governance/detectors/detect.h"
@@ -150,7 +151,7 @@ static bool may_still_hold(const struct collector *news,
 		.count = news->count,
 	};
 	const uint64_t age_ms = clock_span_ms(json_get_number(told, "since_ms"),
-					      clock_wall_ms());
+					      network_time_ms());
 
 	return stale_alerts_remains(&doubt, rule, slash ? slash + 1 : "",
 				    age_ms / 1000);
@@ -173,7 +174,7 @@ static void forget_if_outdated(struct delivery_state *delivery,
 static void enter_rules(const struct collector *news,
 			struct delivery_state *delivery)
 {
-	const uint64_t now_ms = clock_wall_ms();
+	const uint64_t now_ms = network_time_ms();
 	json_t *before = json_copy(delivery->firing), *told;
 	const char *key;
 
@@ -215,7 +216,7 @@ static bool is_decision_wanted(const struct collector *news,
 static void enter_decisions(const struct collector *news,
 			    struct delivery_state *delivery)
 {
-	const uint64_t now_ms = clock_wall_ms();
+	const uint64_t now_ms = network_time_ms();
 	json_t *current = news->decisions.current;
 	json_t *before = json_copy(delivery->firing), *notice;
 	const char *key;
@@ -251,7 +252,7 @@ static json_t *event_notice(const struct collector *news,
 	const char *name = detector_name(a->kind);
 	json_t *o;
 
-	if (!delivery_state_is_news(delivery, a->time_ms, clock_wall_ms()) ||
+	if (!delivery_state_is_news(delivery, a->time_ms, network_time_ms()) ||
 	    !is_wanted(news, rule) ||
 	    alert_settings_omit(&news->n->config->alerts, name))
 		return NULL;
@@ -284,7 +285,7 @@ static void enter_events(const struct collector *news,
 		if (!a || a->height > commit_durable_height(news->n))
 			return;
 		delivery_state_event(delivery, event_notice(news, delivery, a),
-				     clock_wall_ms());
+				     network_time_ms());
 		delivery_state_set_event_time(delivery, a->time_ms);
 	}
 }

@@ -1,7 +1,7 @@
 #include "node/notify/control.h"
 
 #include "admin/json/json.h"
-#include "base/clock.h"
+#include "base/network_time.h"
 #include "node/commit/commit.h"
 #include "node/monitor/control_watch.h"
 #include "node/notify/message.h"
@@ -33,8 +33,9 @@ static json_t *notice_of(struct node *n, const struct control_proposal *x,
 				 "limited to one an hour; bcai-gov validator "
 				 "status lists the proposals"
 			       : "");
-	json_t *o = alert_message_of_rule(
-		rule, rule->name, json_string_value(summary), clock_wall_ms());
+	json_t *o = alert_message_of_rule(rule, rule->name,
+					  json_string_value(summary),
+					  network_time_ms());
 
 	json_decref(summary);
 	json_put(o, "key", json_string(key));
@@ -50,7 +51,7 @@ static json_t *notice_of(struct node *n, const struct control_proposal *x,
 static void announce(struct node *n, const struct control_proposal *x,
 		     const char *key, struct delivery_state *delivery)
 {
-	const uint64_t now_ms = clock_wall_ms();
+	const uint64_t now_ms = network_time_ms();
 	char quota[KEY_BYTES];
 
 	/* The proposal's title is read from the store. */
@@ -119,7 +120,7 @@ void control_notices_enter(struct node *n, enum rule_id id,
 		if (strcmp(json_get_text(notice, "name"), name) != 0)
 			continue;
 		json_put(notice, "outcome", json_string(outcome_of(n, notice)));
-		delivery_state_clear(delivery, old_key, clock_wall_ms());
+		delivery_state_clear(delivery, old_key, network_time_ms());
 	}
 	json_decref(unlisted);
 }

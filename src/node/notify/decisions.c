@@ -2,6 +2,7 @@
 
 #include "admin/json/json.h"
 #include "base/clock.h"
+#include "base/network_time.h"
 #include "node/api/chains.h"
 #include "node/notify/message.h"
 #include "node/state.h"
@@ -25,7 +26,7 @@ static json_t *notice_of(const struct node *n, const json_t *row,
 		json_get_number(json_object_get(row, "labels"), "proposal");
 	json_t *o = alert_message_of_rule(rule, json_get_text(row, "name"),
 					  json_get_text(row, "summary"),
-					  clock_wall_ms());
+					  network_time_ms());
 
 	for (size_t i = 0; i < sizeof(COPIED) / sizeof(COPIED[0]); i++)
 		if (json_object_get(row, COPIED[i]))

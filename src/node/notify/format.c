@@ -2,8 +2,8 @@
 
 #include "admin/json/json.h"
 #include "base/assert.h"
-#include "base/clock.h"
 #include "base/hex.h"
+#include "base/network_time.h"
 #include "base/user_agent.h"
 #include "node/notify/message.h"
 
@@ -159,7 +159,7 @@ static void append_transaction_id(struct alert_request *r)
 	static uint64_t count;
 	char id[2 * TRANSACTION_ID_BYTES + 1];
 	char *seed = printed("%llu %llu %s", (unsigned long long)++count,
-			     (unsigned long long)clock_wall_ms(), r->body);
+			     (unsigned long long)network_time_ms(), r->body);
 	const char *query = r->url + strcspn(r->url, "?");
 	struct hash h;
 

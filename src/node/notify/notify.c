@@ -8,6 +8,7 @@
 #include "base/background_job.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "base/span.h"
 #include "config/alert_check.h"
 #include "net/address.h"
@@ -368,7 +369,7 @@ static json_t *test_message(const struct notify *t)
 		alert_message_new("Test", "info",
 				  "This is a test notification sent by an "
 				  "operator. No action is needed.",
-				  clock_wall_ms());
+				  network_time_ms());
 	json_t *message = alert_message_body(notice, &t->from);
 
 	json_decref(notice);

@@ -5,6 +5,7 @@
 #include "backup/rotated.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "node/api/diagnosis.h"
 #include "node/epoch/later_epoch.h"
 #include "node/monitor/peer_reports.h"
@@ -166,7 +167,7 @@ static bool is_replaying(const struct node *n)
 	const struct recovery_state *r = &n->recovery;
 
 	return (r->still_s == 0 || r->height != last->height) &&
-	       clock_span_ms(last->time_ms, clock_wall_ms()) >
+	       clock_span_ms(last->time_ms, network_time_ms()) >
 		       clock_span_ms(r->opened_ms, clock_mono_ms());
 }
 

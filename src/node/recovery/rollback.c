@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 
 #include <sys/param.h>
 
@@ -34,7 +35,7 @@ static const struct block_header *new_block(const struct node *n)
 
 	const uint64_t started_ms = clock_span_ms(
 		clock_span_ms(n->recovery.opened_ms, clock_mono_ms()),
-		clock_wall_ms());
+		network_time_ms());
 
 	return h->time_ms >= MIN(rollback_end_ms(n), started_ms) ? h : NULL;
 }

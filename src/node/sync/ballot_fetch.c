@@ -124,7 +124,7 @@ static void choose(struct ballot_fetch *f)
 static void fail_to_read(struct ballot_fetch *f, enum err e)
 {
 	node_fail(f->n, e, "cannot read the ballots of proposal %u; %s",
-		  f->number, NODE_RENEW_STORE);
+		  f->number, e == ERR_IO ? NODE_CHECK_DISK : NODE_RENEW_STORE);
 }
 
 static void read_local(struct ballot_fetch *f)

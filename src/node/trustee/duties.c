@@ -6,6 +6,7 @@
 #include "base/background_job.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "base/span.h"
 #include "governance/hidden/form.h"
 #include "governance/query/index.h"
@@ -407,7 +408,7 @@ static void note_fault(struct node *n, const struct governance_event *event,
 	const struct governance *g = ledger_governance(n->ledger);
 	char label[NODE_LABEL_BYTES];
 
-	if (clock_span_ms(time_ms, clock_wall_ms()) >= MS_DAY)
+	if (clock_span_ms(time_ms, network_time_ms()) >= MS_DAY)
 		return;
 	n->trustee->barred += event->from == TRUSTEE_EVENT_BARRED;
 	log_warn(NODE, "proposal %u: trustee %s %s", event->proposal,

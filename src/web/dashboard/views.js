@@ -87,7 +87,7 @@ function availability({ validators: rows, period_start_ms, period_end_ms, halts,
 
 /** @type {Panel["draw"]} */
 function peers({ peers: rows, cursor }, o) {
-	const isBanned = (/** @type {any} */ p) => Number(p.banned_until_ms) > Number(o.now_ms);
+	const isBanned = (/** @type {any} */ p) => Number(p.banned_until_ms) > 0;
 	const megabytes = (/** @type {string} */ bytes) => (Number(bytes) / 1e6).toFixed(1);
 	const link = (/** @type {any} */ p) =>
 		p.connected

@@ -100,8 +100,8 @@ def test_clock_behind(context):
 
 
 def test_clock_idle(context):
-    """A node that is an hour ahead neither moves block time nor makes an idle
-    network end a vote before its time"""
+    """A node that is two hours ahead accepts a ballot with the right time, and neither
+    moves block time nor makes an idle network end a vote before its time"""
     net, numbers = start(context)
     clock = Clock(context)
     victim = net.nodes[3]
@@ -110,10 +110,12 @@ def test_clock_idle(context):
     number = net.propose("proposer", title="Ends in time")
     net.wait_state(number, "voting")
     clock.set(7200)
-    before = time.time()
-    shown = int(victim.status()["now_ms"]) / 1000
-    if not before - 2 <= shown - 7200 <= time.time() + 2:
-        raise Failure(f"its clock is {shown - before} s off, not 7200")
+    wait_until("it reports the validators' time", 30,
+               lambda: abs(int(victim.status()["now_ms"]) / 1000 - time.time()) < 2)
+    assert victim.status()["clock_ahead_ms"] > 7_000_000
+    ballot = net.nodes[0].cli("--dry-run", "vote", str(number), "for", "--as", VOTERS[0][0],
+                              expect=0).data["raw"]
+    assert victim.rpc("tx.submit", tx=ballot)["result"]["code"] == 0
     time.sleep(6)
     for node in net.nodes[:3]:
         ahead = int(node.status()["block_time_ms"]) / 1000 - time.time()
@@ -126,6 +128,20 @@ def test_clock_idle(context):
     settle(net, numbers, None)
     wait_until("the node with the right time is ready", 30,
                lambda: victim.rpc("node.ready")["ready"])
+
+
+def test_clock_even_split(context):
+    """With two of four clocks behind, no validator blames one group."""
+    net = context.network()
+    clock = Clock(context)
+    for index in (2, 3):
+        restart(net, index, clock, -7200)
+    for node in net.nodes:
+        wait_measured(node, "either group may be wrong")
+    expect_finding(net.nodes[3], "health", False, "check the date on every validator")
+    assert "roll back" not in net.nodes[0].log()
+    clock.set(0)
+    wait_measured(net.nodes[0], "agrees")
 
 
 def test_clock_all_ahead(context):

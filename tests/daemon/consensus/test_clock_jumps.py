@@ -225,7 +225,7 @@ def test_rollback_cures_a_jump(context):
         server.wait_for_block(YEAR_S)
         server.back_up()
         server.jump(0, SYNCHRONISED)
-        server.wait_for_row("roll back")
+        server.wait_for_row("a block has a future date")
         assert finding(server("doctor", expect=6))["text"].endswith("doc/operations/clock.md")
         first, _ = server.back_up(), server.back_up()
         assert good.exists() and not first.exists()
