@@ -687,8 +687,10 @@ struct admin_backend {
 	void (*db_compact)(void *ctx);
 	enum err (*log_level)(void *ctx, const char *spec,
 			      struct err_text *text);
-	/* Begin to write a backup to this socket, which ERR_OK takes. */
-	enum err (*backup)(void *ctx, int fd, struct err_text *text);
+	/* Begin to write a backup to this socket, which ERR_OK takes. Sets
+	 * *is_private if the node serves only members. */
+	enum err (*backup)(void *ctx, int fd, bool *is_private,
+			   struct err_text *text);
 	/* The one that was sent last is in a file, and verified. */
 	enum err (*backup_verified)(void *ctx, struct err_text *text);
 	/* ERR_CHECK_FAILED if the node has another time. */

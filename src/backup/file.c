@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #define PIECE_BYTES ((size_t)256 << 10)
 
@@ -25,7 +24,7 @@ static enum err cut_short(const struct backup_file *f, struct err_text *text)
 	return err_set(text, ERR_CHECK_FAILED,
 		       "the backup is truncated: it ends after %" PRIu64
 		       " bytes",
-		       f->size);
+		       f->stored_size);
 }
 
 enum err backup_file_read(const struct backup_file *f, void *out,
@@ -33,16 +32,36 @@ enum err backup_file_read(const struct backup_file *f, void *out,
 {
 	if (start > f->size || size > f->size - start)
 		return cut_short(f, text);
-	for (size_t done = 0; done < size;) {
-		ssize_t got = pread(f->fd, (uint8_t *)out + done, size - done,
-				    (off_t)(start + done));
 
-		if (got <= 0)
-			return file_fail(text, got ? errno : ENODATA, "read",
-					 "the backup");
-		done += (size_t)got;
-	}
-	return ERR_OK;
+	const struct backup_span range = {start, size};
+
+	return f->cipher ? backup_cipher_read(f->cipher, f->fd, f->stored_size,
+					      out, range, text)
+			 : backup_read_stored(f->fd, out, range, text);
+}
+
+bool backup_file_has_keys(const struct backup_file *f)
+{
+	return f->cipher ? backup_front_has_keys(&f->cipher->front)
+			 : f->parts[BACKUP_SECRETS].size > 0;
+}
+
+static enum err read_snapshot(const void *file, void *out, uint64_t offset,
+			      size_t size, struct err_text *text)
+{
+	const struct backup_file *f = file;
+
+	return backup_file_read(
+		f, out, f->parts[BACKUP_SNAPSHOT].start + offset, size, text);
+}
+
+enum err backup_file_snapshot(struct snapshot_file **out,
+			      const struct backup_file *f,
+			      struct err_text *text)
+{
+	return snapshot_file_open_in(
+		out, (struct snapshot_container){read_snapshot, f},
+		f->parts[BACKUP_SNAPSHOT].size, &f->about.genesis, text);
 }
 
 enum err backup_file_part(const struct backup_file *f, uint8_t **out,
@@ -94,7 +113,7 @@ static enum err take(struct walk *w, size_t size)
 		w->room_size = size;
 	}
 	e = backup_file_read(w->f, w->room, w->at, size, w->text);
-	if (!e)
+	if (!e && !w->f->cipher)
 		hasher_add(&w->hasher, w->room, size);
 	w->at += size;
 	return e;
@@ -195,7 +214,12 @@ static enum err walk(const struct backup_file *f, struct hash *sum,
 		e = backup_file_read(f, written.b, w.at, HASH_BYTES, text);
 	if (e)
 		return e;
-	hasher_final(&w.hasher, sum);
+	/* Decryption has authenticated every byte, so no second hash is needed.
+	 */
+	if (f->cipher)
+		*sum = f->cipher->front.hash;
+	else
+		hasher_final(&w.hasher, sum);
 	if (!hash_equal(sum, &written))
 		return err_set(
 			text, ERR_CHECK_FAILED,
@@ -262,6 +286,14 @@ static enum err note_piece(void *context, const struct backup_piece *piece,
 	return o->visit ? o->visit(o->context, piece, text) : ERR_OK;
 }
 
+static bool matches_label(const struct backup_about *a,
+			  const struct backup_about *label)
+{
+	return hash_equal(&a->genesis, &label->genesis) &&
+	       public_key_equal(&a->node, &label->node) &&
+	       a->made_ms == label->made_ms && a->height == label->height;
+}
+
 static enum err read_about(struct backup_file *f, struct err_text *text)
 {
 	enum err e = backup_file_part(f, &f->about_raw, BACKUP_ABOUT, text);
@@ -271,6 +303,9 @@ static enum err read_about(struct backup_file *f, struct err_text *text)
 		return e;
 	if (!backup_about_read(&f->about, raw) || f->pages == 0 ||
 	    f->parts[BACKUP_GENESIS].size == 0 ||
+	    (f->cipher &&
+	     (f->parts[BACKUP_SECRETS].size > 0 ||
+	      !matches_label(&f->about, &f->cipher->front.label))) ||
 	    (f->about.snapshot > 0) != (f->parts[BACKUP_SNAPSHOT].size > 0))
 		return err_set(
 			text, ERR_CHECK_FAILED,
@@ -282,6 +317,14 @@ enum err backup_file_open(struct backup_file **out, int fd, size_t marks,
 			  backup_visit *visit, void *context,
 			  struct err_text *text)
 {
+	return backup_file_decrypt(out, fd, NULL, marks, visit, context, text);
+}
+
+enum err backup_file_decrypt(struct backup_file **out, int fd,
+			     const struct backup_cipher *cipher, size_t marks,
+			     backup_visit *visit, void *context,
+			     struct err_text *text)
+{
 	struct opening o = {NULL, marks, visit, context};
 	struct stat st;
 	enum err e;
@@ -292,7 +335,12 @@ enum err backup_file_open(struct backup_file **out, int fd, size_t marks,
 		return file_fail(text, errno, "stat", "the backup");
 	o.f = mem_alloc(sizeof(*o.f));
 	o.f->fd = fd;
-	o.f->size = (uint64_t)st.st_size;
+	o.f->size = o.f->stored_size = (uint64_t)st.st_size;
+	if (cipher) {
+		o.f->cipher = mem_copy(cipher, sizeof(*cipher));
+		o.f->size =
+			backup_cipher_contents_size(cipher, o.f->stored_size);
+	}
 	o.f->marks = mem_alloc(marks * sizeof(*o.f->marks));
 	o.f->stride = 1;
 	e = walk(o.f, &o.f->hash, note_piece, &o, text);
@@ -308,6 +356,9 @@ void backup_file_close(struct backup_file **f)
 {
 	if (!*f)
 		return;
+	if ((*f)->cipher)
+		secret_wipe(&(*f)->cipher->key, sizeof((*f)->cipher->key));
+	free((*f)->cipher);
 	free((*f)->about_raw);
 	free((*f)->marks);
 	free(*f);

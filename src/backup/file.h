@@ -4,18 +4,18 @@
 #ifndef BCAI_BACKUP_FILE_H
 #define BCAI_BACKUP_FILE_H
 
-#include "backup/format.h"
+#include "backup/encrypted.h"
+#include "db/snapshot_file.h"
 
 /* Maximum number of page offsets in memory (8 MiB). Up to 64 GiB of records,
  * every page has an offset. */
 #define BACKUP_MARKS ((size_t)1 << 20)
 
-struct backup_span {
-	uint64_t start, size;
-};
-
 struct backup_file {
-	int fd; /* Borrowed. */
+	int fd;			      /* Borrowed. */
+	struct backup_cipher *cipher; /* Owned. NULL: not encrypted */
+	uint64_t stored_size;
+	/* Of the contents, to which all other offsets refer. */
 	uint64_t size;
 	struct hash hash;
 	struct backup_about about;
@@ -47,7 +47,18 @@ typedef enum err backup_visit(void *context, const struct backup_piece *piece,
 enum err backup_file_open(struct backup_file **out, int fd, size_t marks,
 			  backup_visit *visit, void *context,
 			  struct err_text *text) MUST_USE;
+/* The same for an encrypted file. Copies `cipher`. */
+enum err backup_file_decrypt(struct backup_file **out, int fd,
+			     const struct backup_cipher *cipher, size_t marks,
+			     backup_visit *visit, void *context,
+			     struct err_text *text) MUST_USE;
 void backup_file_close(struct backup_file **f);
+
+bool backup_file_has_keys(const struct backup_file *f);
+/* The embedded snapshot, which must exist. It borrows `f`. */
+enum err backup_file_snapshot(struct snapshot_file **out,
+			      const struct backup_file *f,
+			      struct err_text *text) MUST_USE;
 
 /* Read the entire file again. ERR_OK means that it has not changed. */
 enum err backup_file_each(const struct backup_file *f, backup_visit *visit,

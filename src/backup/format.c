@@ -92,14 +92,14 @@ enum err backup_words_end(size_t *end, struct bytes front,
 	for (unsigned i = 0; i < VERSION_DIGITS && *at >= '0' && *at <= '9';
 	     i++)
 		version = 10 * version + (unsigned)(*at++ - '0');
-	if (*at != '\n' || version == 0)
+	if (*at != '\n' || version == 0 || version == BACKUP_ENCRYPTED_VERSION)
 		return err_set(text, ERR_CHECK_FAILED,
 			       "the first line of the backup is corrupt");
 	if (version > BACKUP_VERSION)
 		return err_set(text, ERR_DATA_NEWER,
 			       "the backup has format version %u; this release "
-			       "supports version %u",
-			       version, BACKUP_VERSION);
+			       "supports versions up to %u",
+			       version, BACKUP_ENCRYPTED_VERSION);
 	*end = (size_t)(nul - front.data) + 1;
 	return ERR_OK;
 }

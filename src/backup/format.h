@@ -10,6 +10,8 @@
 
 #define BACKUP_TITLE		 "bcai-gov backup "
 #define BACKUP_VERSION		 1u
+#define BACKUP_ENCRYPTED_VERSION 2u
+#define BACKUP_ENCRYPTED_TITLE	 BACKUP_TITLE "2\n"
 #define BACKUP_DOMAIN		 "bcai-gov/backup/1"
 #define BACKUP_WORDS_BYTES	 4096u /* with the title and the NUL */
 #define BACKUP_FRAME_BYTES	 9u
@@ -33,6 +35,10 @@ enum backup_kind {
 	BACKUP_END,
 };
 
+struct backup_span {
+	uint64_t start, size;
+};
+
 struct backup_frame {
 	enum backup_kind kind;
 	uint64_t size; /* of its body */
@@ -47,8 +53,8 @@ bool backup_frame_read(struct backup_frame *out,
  * BACKUP_ANCHORS. */
 const char *backup_file_name(enum backup_kind kind);
 
-/* Find the offset of the first frame, given the first bytes of a file. Errors:
- * ERR_CHECK_FAILED, ERR_DATA_NEWER. */
+/* Find the offset of the first frame, given the first bytes of the contents.
+ * Errors: ERR_CHECK_FAILED, ERR_DATA_NEWER. */
 enum err backup_words_end(size_t *end, struct bytes front,
 			  struct err_text *text) MUST_USE;
 

@@ -1,5 +1,6 @@
 #include "backup/output.h"
 
+#include "base/arena.h"
 #include "base/libc.h"
 
 #include <errno.h>
@@ -7,6 +8,7 @@
 #include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
@@ -14,6 +16,17 @@
 #define FLUSH_BYTES (UINT64_C(1) << 20)
 #define SPARE_MIB   256u
 #define OWN_FILES   "/proc/self/fd"
+
+/* The number of segments per write. */
+#define WRITE_SEGMENTS 16u
+
+struct backup_segments {
+	const struct backup_cipher *cipher;
+	uint64_t count;
+	uint8_t clear[BACKUP_SEGMENT_BYTES];
+	uint8_t stored[WRITE_SEGMENTS * BACKUP_STORED_SEGMENT_BYTES];
+	size_t clear_size, stored_size;
+};
 
 static enum err create(struct backup_output *o, struct err_text *text)
 {
@@ -61,6 +74,7 @@ void backup_output_fini(struct backup_output *o)
 		close(o->fd);
 	if (o->temporary[0])
 		unlink(o->temporary);
+	free(o->segments);
 }
 
 /* Fail if `bytes` more would leave too little space for the node. */
@@ -92,30 +106,119 @@ static enum err flush(struct backup_output *o, struct err_text *text)
 	return ERR_OK;
 }
 
-enum err backup_output_put(struct backup_output *o, struct bytes data,
-			   struct err_text *text)
+static enum err store(void *output, struct bytes data, struct err_text *text)
 {
+	struct backup_output *o = output;
 	const enum err e = check_spare(o, data.size + HASH_BYTES, text);
 
 	if (e)
 		return e;
 	if (!file_write_all(o->fd, data.data, data.size))
 		return file_fail(text, errno, "write", o->path);
-	hasher_add(&o->hasher, data.data, data.size);
 	o->size += data.size;
 	return o->size - o->flushed >= FLUSH_BYTES ? flush(o, text) : ERR_OK;
+}
+
+enum err backup_output_encrypt(struct backup_output *o,
+			       struct backup_cipher *cipher, const char *words,
+			       const struct backup_about *about,
+			       struct bytes envelope, struct err_text *text)
+{
+	o->segments = mem_alloc(sizeof(*o->segments));
+	o->segments->cipher = cipher;
+	return backup_front_write(&cipher->front, words, about, envelope, store,
+				  o, text);
+}
+
+static enum err end_segment(struct backup_output *o, bool is_last,
+			    struct err_text *text)
+{
+	struct backup_segments *s = o->segments;
+
+	stream_encrypt(s->stored + s->stored_size,
+		       (struct bytes){s->clear, s->clear_size}, &s->cipher->key,
+		       (struct stream_position){&s->cipher->front.hash,
+						s->count++, is_last});
+	s->stored_size += s->clear_size + STREAM_SEGMENT_EXTRA_BYTES;
+	s->clear_size = 0;
+	if (!is_last && s->stored_size < sizeof(s->stored))
+		return ERR_OK;
+
+	const struct bytes data = {s->stored, s->stored_size};
+
+	s->stored_size = 0;
+	return store(o, data, text);
+}
+
+/* A full segment waits for more data, because it may be the last. */
+static enum err put_encrypted(struct backup_output *o, struct bytes data,
+			      struct err_text *text)
+{
+	struct backup_segments *s = o->segments;
+	enum err e = ERR_OK;
+
+	while (!e && data.size > 0) {
+		const size_t space = sizeof(s->clear) - s->clear_size;
+		const size_t size = data.size < space ? data.size : space;
+
+		memcpy(s->clear + s->clear_size, data.data, size);
+		s->clear_size += size;
+		data.data += size;
+		data.size -= size;
+		if (data.size > 0)
+			e = end_segment(o, false, text);
+	}
+	return e;
+}
+
+enum err backup_output_put(struct backup_output *o, struct bytes data,
+			   struct err_text *text)
+{
+	if (o->segments)
+		return put_encrypted(o, data, text);
+	hasher_add(&o->hasher, data.data, data.size);
+	return store(o, data, text);
+}
+
+static enum err sync_and_evict(struct backup_output *o, struct err_text *text)
+{
+	if (fsync(o->fd) != 0)
+		return file_fail(text, errno, "write", o->path);
+	(void)posix_fadvise(o->fd, 0, 0, POSIX_FADV_DONTNEED);
+	return ERR_OK;
 }
 
 enum err backup_output_end(struct backup_output *o, struct err_text *text)
 {
 	struct hash sum;
 
-	hasher_final(&o->hasher, &sum);
-	if (!file_write_all(o->fd, sum.b, HASH_BYTES) || fsync(o->fd) != 0)
+	if (o->segments)
+		sum = o->segments->cipher->front.hash;
+	else
+		hasher_final(&o->hasher, &sum);
+
+	const struct bytes body = {sum.b, HASH_BYTES};
+	enum err e = o->segments ? put_encrypted(o, body, text)
+				 : store(o, body, text);
+
+	if (!e && o->segments)
+		e = end_segment(o, true, text);
+	return e ? e : sync_and_evict(o, text);
+}
+
+enum err backup_output_put_slots(struct backup_output *o, struct err_text *text)
+{
+	const struct backup_front *front = &o->segments->cipher->front;
+	struct backup_front stored = *front;
+
+	if (lseek(o->fd, (off_t)backup_front_slots_start(front), SEEK_SET) <
+		    0 ||
+	    !file_write_all(o->fd, &front->slots, sizeof(front->slots)))
 		return file_fail(text, errno, "write", o->path);
-	o->size += HASH_BYTES;
-	(void)posix_fadvise(o->fd, 0, 0, POSIX_FADV_DONTNEED);
-	return ERR_OK;
+
+	const enum err e = sync_and_evict(o, text);
+
+	return e ? e : backup_front_read(&stored, o->fd, text);
 }
 
 static bool give_name(const struct backup_output *o)

@@ -30,59 +30,61 @@ void backup_begin_series(const char *data_dir)
 		(void)utimensat(AT_FDCWD, path, NULL, 0);
 }
 
-/* Pass pieces of the file to `visit`, until that returns an error. */
-static void read_start(int dir, const char *name, backup_visit *visit,
-		       void *out)
+/* All zeros for an unreadable file. The field `config` is not valid. */
+struct start {
+	struct backup_about about;
+	bool is_backup, has_keys;
+};
+
+/* The secrets, if any, directly follow the metadata. */
+static enum err take_piece(void *out, const struct backup_piece *piece,
+			   struct err_text *text)
+{
+	struct start *start = out;
+	struct backup_about about;
+
+	(void)text;
+	start->has_keys = piece->kind == BACKUP_SECRETS;
+	if (piece->kind != BACKUP_ABOUT)
+		return ERR_STALE;
+	start->is_backup = true;
+	if (!start->about.made_ms && backup_about_read(&about, piece->data))
+		start->about = about;
+	return ERR_OK;
+}
+
+static struct start read_start(int dir, const char *name)
 {
 	const int fd = openat(dir, name, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	struct backup_file *file = NULL;
+	struct backup_front front;
+	struct start start = {0};
 	struct err_text text;
 
 	if (fd < 0)
-		return;
-	if (!backup_file_open(&file, fd, 2, visit, out, &text))
+		return start;
+	if (backup_front_peek(&front, fd))
+		start = (struct start){front.label, true,
+				       backup_front_has_keys(&front)};
+	else if (!backup_file_open(&file, fd, 2, take_piece, &start, &text))
 		backup_file_close(&file);
 	close(fd);
-}
-
-/* The secrets, if any, directly follow the metadata. */
-static enum err find_secrets(void *out, const struct backup_piece *piece,
-			     struct err_text *text)
-{
-	(void)text;
-	*(bool *)out = piece->kind == BACKUP_SECRETS;
-	return piece->kind == BACKUP_ABOUT ? ERR_OK : ERR_STALE;
+	return start;
 }
 
 bool backup_has_keys(const char *dir, const char *name)
 {
 	char path[FILE_PATH_BYTES];
-	bool has_keys = false;
 
-	if (!file_path(path, dir, name))
-		read_start(AT_FDCWD, path, find_secrets, &has_keys);
-	return has_keys;
+	return !file_path(path, dir, name) &&
+	       read_start(AT_FDCWD, path).has_keys;
 }
 
-static enum err take_about(void *out, const struct backup_piece *piece,
-			   struct err_text *text)
+bool backup_lacks_keys(const char *path)
 {
-	struct backup_about about;
+	const struct start start = read_start(AT_FDCWD, path);
 
-	(void)text;
-	if (piece->kind == BACKUP_ABOUT &&
-	    backup_about_read(&about, piece->data))
-		*(struct backup_about *)out = about;
-	return ERR_STALE;
-}
-
-/* All zeros for an unreadable file. The field `config` is not valid. */
-static struct backup_about read_about(DIR *dir, const char *name)
-{
-	struct backup_about about = {0};
-
-	read_start(dirfd(dir), name, take_about, &about);
-	return about;
+	return start.is_backup && !start.has_keys;
 }
 
 static DIR *open_backups(const char *data_dir)
@@ -116,7 +118,8 @@ uint64_t backup_rotated_height(const char *data_dir, const struct hash *genesis,
 		if (!backup_has_rotated_name(f->d_name))
 			continue;
 
-		const struct backup_about a = read_about(dir, f->d_name);
+		const struct backup_about a =
+			read_start(dirfd(dir), f->d_name).about;
 
 		if (a.height > height && a.made_ms > after_ms &&
 		    a.made_ms <= clock_wall_ms() &&

@@ -12,6 +12,8 @@
 bool backup_has_rotated_name(const char *path);
 /* Reads only the start of the file. False if the file is unreadable. */
 bool backup_has_keys(const char *dir, const char *name);
+/* Like the opposite, but false for a file that is not a backup. */
+bool backup_lacks_keys(const char *path);
 /* The greatest height among this node's rotated backups that were made between
  * `after_ms` and now, or 0. Reads only the start of each file. */
 uint64_t backup_rotated_height(const char *data_dir, const struct hash *genesis,

@@ -224,8 +224,9 @@ static enum err gather(struct gathering *g, const char *config)
 	return e ? e : g->error;
 }
 
-enum err backup_secrets_seal(struct bytes *sealed, const char *data_dir,
-			     const char *config,
+enum err backup_secrets_seal(struct bytes *sealed,
+			     const struct stream_key *ledger,
+			     const char *data_dir, const char *config,
 			     const struct passphrase *passphrase,
 			     struct err_text *omitted, struct err_text *text)
 {
@@ -236,7 +237,9 @@ enum err backup_secrets_seal(struct bytes *sealed, const char *data_dir,
 
 	*sealed = (struct bytes){NULL, 0};
 	writer_init(&g.w, mem_alloc(FILES_BYTES_MAX), FILES_BYTES_MAX);
-	e = gather(&g, config);
+	if (ledger)
+		write_bytes(&g.w, ledger->b, sizeof(ledger->b));
+	e = data_dir ? gather(&g, config) : ERR_OK;
 	files = (struct bytes){g.w.data, g.w.size};
 	if (!e) {
 		const size_t size = files.size + ENVELOPE_EXTRA_BYTES;
@@ -291,25 +294,28 @@ bool backup_secrets_hold(struct bytes files, const struct public_key *node)
 	return good && has_node && reader_done(&r);
 }
 
-enum err backup_secrets_open(struct bytes *files, const struct backup_file *f,
-			     const struct passphrase *passphrase,
-			     struct err_text *text)
+/* The plaintext begins with the ledger key, unless `ledger` is NULL. */
+static enum err open_envelope(struct bytes *files, struct stream_key *ledger,
+			      int fd, struct backup_span envelope,
+			      const struct public_key *node,
+			      const struct passphrase *passphrase,
+			      struct err_text *text)
 {
-	const size_t size = f->parts[BACKUP_SECRETS].size;
-	uint8_t *sealed, *room;
-	enum err e;
+	const size_t skip = ledger ? sizeof(ledger->b) : 0;
+	const size_t size = envelope.size - ENVELOPE_EXTRA_BYTES - skip;
+	uint8_t *sealed = mem_alloc(envelope.size),
+		*clear = mem_alloc(envelope.size);
+	enum err e = backup_read_stored(fd, sealed, envelope, text);
 
-	*files = (struct bytes){NULL, 0};
-	if (size <= ENVELOPE_EXTRA_BYTES)
-		return err_set(text, ERR_CHECK_FAILED,
-			       "the backup contains no keys");
-	room = mem_alloc(size);
-	*files = (struct bytes){room, size - ENVELOPE_EXTRA_BYTES};
-	e = backup_file_part(f, &sealed, BACKUP_SECRETS, text);
+	*files = (struct bytes){clear, size};
 	if (!e) {
-		e = envelope_open(room, (struct bytes){sealed, size},
+		e = envelope_open(clear, (struct bytes){sealed, envelope.size},
 				  passphrase);
-		if (!e && !backup_secrets_hold(*files, &f->about.node))
+		if (!e && ledger)
+			memcpy(ledger->b, clear, skip);
+		memmove(clear, clear + skip, size);
+		secret_wipe(clear + size, skip);
+		if (!e && size > 0 && !backup_secrets_hold(*files, node))
 			e = ERR_CHECK_FAILED;
 		if (e)
 			err_set(text, e, "cannot open the keys in the backup");
@@ -317,5 +323,41 @@ enum err backup_secrets_open(struct bytes *files, const struct backup_file *f,
 	free(sealed);
 	if (e)
 		backup_secrets_forget(files);
+	return e;
+}
+
+enum err backup_secrets_open_front(struct bytes *files,
+				   struct backup_cipher *cipher, int fd,
+				   const struct passphrase *passphrase,
+				   struct err_text *text)
+{
+	return open_envelope(files, &cipher->key, fd, cipher->front.envelope,
+			     &cipher->front.label.node, passphrase, text);
+}
+
+enum err backup_secrets_open(struct bytes *files, const struct backup_file *f,
+			     const struct passphrase *passphrase,
+			     struct err_text *text)
+{
+	const struct backup_span envelope = f->cipher
+						    ? f->cipher->front.envelope
+						    : f->parts[BACKUP_SECRETS];
+	struct stream_key ledger;
+	enum err e;
+
+	*files = (struct bytes){NULL, 0};
+	if (!backup_file_has_keys(f) || envelope.size <= ENVELOPE_EXTRA_BYTES)
+		return err_set(text, ERR_CHECK_FAILED,
+			       "the backup contains no keys");
+	e = open_envelope(files, f->cipher ? &ledger : NULL, f->fd, envelope,
+			  &f->about.node, passphrase, text);
+	if (!e && f->cipher &&
+	    !secret_equal(&ledger, &f->cipher->key, sizeof(ledger))) {
+		backup_secrets_forget(files);
+		e = err_set(text, ERR_CHECK_FAILED,
+			    "the passphrase opens the keys in the backup, but "
+			    "not its ledger");
+	}
+	secret_wipe(&ledger, sizeof(ledger));
 	return e;
 }

@@ -15,9 +15,12 @@
 /* Encrypt the keys and the file at path `config`, which need not exist. The
  * caller frees sealed->data. Errors: those of keystore_info, ERR_TOO_LARGE,
  * ERR_NO_MEMORY. A mail or site file that does not fit or is unreadable must
- * not prevent a backup of the keys, so it is only reported in `omitted`. */
-enum err backup_secrets_seal(struct bytes *sealed, const char *data_dir,
-			     const char *config,
+ * not prevent a backup of the keys, so it is only reported in `omitted`.
+ * `ledger` is the key of an encrypted backup, or NULL. If `data_dir` is NULL,
+ * only that key is encrypted. */
+enum err backup_secrets_seal(struct bytes *sealed,
+			     const struct stream_key *ledger,
+			     const char *data_dir, const char *config,
 			     const struct passphrase *passphrase,
 			     struct err_text *omitted,
 			     struct err_text *text) MUST_USE;
@@ -28,6 +31,12 @@ enum err backup_secrets_seal(struct bytes *sealed, const char *data_dir,
 enum err backup_secrets_open(struct bytes *files, const struct backup_file *f,
 			     const struct passphrase *passphrase,
 			     struct err_text *text) MUST_USE;
+/* Decrypt the envelope of an encrypted backup, which must have one. Sets the
+ * cipher's key, and `files` as above, which may be empty. */
+enum err backup_secrets_open_front(struct bytes *files,
+				   struct backup_cipher *cipher, int fd,
+				   const struct passphrase *passphrase,
+				   struct err_text *text) MUST_USE;
 /* Wipe, free and empty. */
 void backup_secrets_forget(struct bytes *files);
 

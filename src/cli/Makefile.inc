@@ -67,9 +67,11 @@ libcli_a_SOURCES = \
 	src/cli/core/effects.c src/cli/core/findings.c src/cli/core/progress.c \
 	src/cli/core/output.c src/cli/core/output.h src/cli/core/shared_output.c \
 	src/cli/core/table.c src/cli/core/terminal.c \
+	src/cli/data/backup_access.c src/cli/data/backup_access.h \
 	src/cli/data/backup_copy.c src/cli/data/backup_copy.h \
 	src/cli/data/backup_create.c src/cli/data/backup_create.h \
 	src/cli/data/affected_votes.c src/cli/data/affected_votes.h \
+	src/cli/data/backup_recipients.c src/cli/data/backup_recipients.h \
 	src/cli/data/backup_rotate.c \
 	src/cli/data/backup_state.c src/cli/data/backup_state.h \
 	src/cli/data/backup_stream.c src/cli/data/backup_stream.h \

@@ -22,6 +22,8 @@ libcrypto_a_SOURCES = \
 	src/crypto/passphrase.c src/crypto/passphrase.h \
 	src/crypto/power_request.c src/crypto/power_request.h \
 	src/crypto/read_pass.c src/crypto/read_pass.h \
+	src/crypto/recovery_code.c src/crypto/recovery_code.h \
+	src/crypto/secret_stream.c src/crypto/secret_stream.h \
 	src/crypto/sign.c src/crypto/sign.h \
 	src/crypto/sign_rule.c src/crypto/sign_rule.h \
 	src/crypto/table_hash.c src/crypto/table_hash.h \

@@ -83,8 +83,12 @@ static enum err read_at(const struct snapshot_file *f, uint8_t *out,
 {
 	ssize_t got = 0;
 
-	if (offset <= f->size && size <= f->size - offset)
-		got = pread(f->fd, out, size, (off_t)(f->start + offset));
+	if (offset <= f->size && size <= f->size - offset) {
+		if (f->container.read)
+			return f->container.read(f->container.context, out,
+						 offset, size, text);
+		got = pread(f->fd, out, size, (off_t)offset);
+	}
 	if (got < 0)
 		return file_fail(text, errno, "read", "a state snapshot");
 	if ((size_t)got != size)
@@ -142,23 +146,30 @@ static enum err read_head(struct snapshot_file *f, const struct hash *genesis,
 	return e;
 }
 
-enum err snapshot_file_open_at(struct snapshot_file **out, int fd,
-			       uint64_t start, uint64_t size,
-			       const struct hash *genesis,
-			       struct err_text *text)
+/* Takes the descriptor of `place`. */
+static enum err open_place(struct snapshot_file **out,
+			   struct snapshot_file place,
+			   const struct hash *genesis, struct err_text *text)
 {
-	struct snapshot_file *f = mem_alloc(sizeof(*f));
-	enum err e;
+	struct snapshot_file *f = mem_copy(&place, sizeof(place));
+	const enum err e = read_head(f, genesis, text);
 
-	f->fd = fcntl(fd, F_DUPFD_CLOEXEC, 0);
-	f->start = start;
-	f->size = size;
-	e = f->fd < 0 ? file_fail(text, errno, "open", "a state snapshot")
-		      : read_head(f, genesis, text);
 	if (e)
 		snapshot_file_close(&f);
 	*out = f;
 	return e;
+}
+
+enum err snapshot_file_open_in(struct snapshot_file **out,
+			       struct snapshot_container container,
+			       uint64_t size, const struct hash *genesis,
+			       struct err_text *text)
+{
+	return open_place(out,
+			  (struct snapshot_file){.fd = -1,
+						 .container = container,
+						 .size = size},
+			  genesis, text);
 }
 
 enum err snapshot_file_open(struct snapshot_file **out, const char *path,
@@ -172,10 +183,13 @@ enum err snapshot_file_open(struct snapshot_file **out, const char *path,
 	*out = NULL;
 	if (fd < 0)
 		return file_fail(text, errno, "open", path);
-	e = fstat(fd, &st) != 0
-		    ? file_fail(text, errno, "stat", path)
-		    : snapshot_file_open_at(out, fd, 0, (uint64_t)st.st_size,
-					    genesis, text);
+	if (fstat(fd, &st) == 0)
+		return open_place(
+			out,
+			(struct snapshot_file){.fd = fd,
+					       .size = (uint64_t)st.st_size},
+			genesis, text);
+	e = file_fail(text, errno, "stat", path);
 	close(fd);
 	return e;
 }

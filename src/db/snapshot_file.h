@@ -12,9 +12,17 @@
 
 #define SNAPSHOT_FOLDER "snapshots"
 
+/* The reader of a snapshot that is embedded in another file. */
+struct snapshot_container {
+	enum err (*read)(const void *context, void *out, uint64_t offset,
+			 size_t size, struct err_text *text);
+	const void *context;
+};
+
 struct snapshot_file {
-	int fd;
-	uint64_t start, size;	    /* of the snapshot within that file */
+	int fd; /* -1 in a container */
+	struct snapshot_container container;
+	uint64_t size;
 	struct snapshot_head *head; /* Owned. */
 };
 
@@ -31,11 +39,10 @@ enum err snapshot_remove_all(const char *data_dir,
 enum err snapshot_file_open(struct snapshot_file **out, const char *path,
 			    int flags, const struct hash *genesis,
 			    struct err_text *text) MUST_USE;
-/* Like snapshot_file_open, for a snapshot embedded in another file. The caller
- * keeps ownership of `fd`. */
-enum err snapshot_file_open_at(struct snapshot_file **out, int fd,
-			       uint64_t start, uint64_t size,
-			       const struct hash *genesis,
+/* Like snapshot_file_open, for a snapshot embedded in another file. */
+enum err snapshot_file_open_in(struct snapshot_file **out,
+			       struct snapshot_container container,
+			       uint64_t size, const struct hash *genesis,
 			       struct err_text *text) MUST_USE;
 void snapshot_file_close(struct snapshot_file **f);
 

@@ -8,16 +8,34 @@
 #include <string.h>
 
 #define NAME	  "backed-up"
+#define KEYS_NAME "backed-up-keys"
 #define BYTES_MAX 24u
+
+static enum err write_mark(const char *dir, const char *name, uint64_t time_ms,
+			   struct err_text *text)
+{
+	char path[FILE_PATH_BYTES], data[BYTES_MAX];
+	const int size = snprintf(data, sizeof(data), "%" PRIu64 "\n", time_ms);
+	const enum err e = file_path(path, dir, name);
+
+	return e ? e : file_replace(path, data, (size_t)size, 0644, text);
+}
 
 enum err backup_mark_keep(const char *dir, uint64_t time_ms,
 			  struct err_text *text)
 {
-	char path[FILE_PATH_BYTES], data[BYTES_MAX];
-	const int size = snprintf(data, sizeof(data), "%" PRIu64 "\n", time_ms);
-	const enum err e = file_path(path, dir, NAME);
+	return write_mark(dir, NAME, time_ms, text);
+}
 
-	return e ? e : file_replace(path, data, (size_t)size, 0644, text);
+enum err backup_mark_keys(const char *dir, uint64_t time_ms,
+			  struct err_text *text)
+{
+	return write_mark(dir, KEYS_NAME, time_ms, text);
+}
+
+bool backup_mark_has_keys(const char *dir)
+{
+	return file_is_there(dir, KEYS_NAME);
 }
 
 uint64_t backup_mark_read(const char *dir)

@@ -1,4 +1,5 @@
-EXTRA_DIST += tests/bench/README.md tests/bench/idle_disk.py tests/bench/page.py
+EXTRA_DIST += tests/bench/README.md tests/bench/idle_disk.py tests/bench/page.py \
+	tests/bench/backup_encryption.py
 EXTRA_DIST += tests/bench/run tests/bench/history.py tests/bench/statutes.py \
 	tests/bench/readers.py tests/bench/catchup.py tests/bench/test_floor.sh
 

@@ -312,8 +312,10 @@ static void back_metrics(void *ctx, struct readings *out)
 	readings_set_at(out, METRIC_PEERS, DIRECTION_IN, 3);
 }
 
-static enum err back_backup(void *ctx, int fd, struct err_text *text)
+static enum err back_backup(void *ctx, int fd, bool *is_private,
+			    struct err_text *text)
 {
+	*is_private = false;
 	(void)ctx;
 	(void)fd;
 	(void)text;

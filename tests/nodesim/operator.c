@@ -156,7 +156,8 @@ static void put_keys(struct backup_output *output, const struct host *h)
 	struct err_text omitted = {""};
 	struct bytes sealed;
 
-	MUST(backup_secrets_seal(&sealed, h->name, host_path(h, "config.yaml"),
+	MUST(backup_secrets_seal(&sealed, NULL, h->name,
+				 host_path(h, "config.yaml"),
 				 backup_passphrase(), &omitted, NULL));
 	MUST(backup_put_frame(put, output, BACKUP_SECRETS, sealed, NULL));
 	free((void *)sealed.data);

@@ -20,7 +20,6 @@ from lib.context import SOURCE
 from lib.decisions import FRIEND
 from lib.evm import COIN
 from lib.mail import PASSWORD, MailServer
-from lib.network import CommandLine
 from lib.one_server import DOMAIN, manual, serving, use_private_hosts
 from lib.pages import add_people
 from lib.procedure import row as printed_row
@@ -125,11 +124,8 @@ def propose(system, title, words=""):
 
 def await_backup(providers, folder, ballot):
     """A timer must put the ballot's block into a backup in `folder` within five minutes."""
-    program = CommandLine(providers.context.build)
-
     def has_ballot():
-        return any(int(program.cli("backup", "verify", str(path), expect=0).data["height"]) >=
-                   int(ballot["height"]) for path in folder.rglob("*.backup"))
+        return any(int(path.name.split("-")[-2]) >= int(ballot["height"]) for path in folder.rglob("*.backup"))
     wait_until("a backup has the ballot", FIVE_MINUTES_S, has_ballot, 3)
 
 

@@ -34,6 +34,7 @@ static bool send_descriptor(int to, int fd)
 enum err rpc_BACKUP_STREAM_handler(struct rpc_call *call)
 {
 	const struct admin_conn *c = call->conn;
+	bool is_private = false;
 	int ends[2];
 	enum err e;
 
@@ -48,7 +49,7 @@ enum err rpc_BACKUP_STREAM_handler(struct rpc_call *call)
 			       "cannot create the backup stream: %s",
 			       strerror(errno));
 	e = call->server->backend->backup(call->server->ctx, ends[0],
-					  &call->text);
+					  &is_private, &call->text);
 	if (e)
 		close(ends[0]);
 	else if (!send_descriptor(c->fd, ends[1]))
@@ -58,6 +59,7 @@ enum err rpc_BACKUP_STREAM_handler(struct rpc_call *call)
 	close(ends[1]);
 	call->result = json_object();
 	json_put(call->result, "streaming", json_true());
+	json_put(call->result, "private", json_boolean(is_private));
 	return e;
 }
 

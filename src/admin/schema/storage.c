@@ -4,6 +4,9 @@
 static const struct rpc_field BACKUP_STREAM_RESULT[] = {
 	{"streaming", "boolean", UNIT_NONE,
 	 "Always true: the file descriptor was passed to the caller"},
+	{"private", "boolean", UNIT_NONE,
+	 "Whether the node serves only members, so that the caller must "
+	 "encrypt the backup"},
 	FIELDS_END};
 
 RPC_METHOD(BACKUP_STREAM, "backup.stream", RPC_OPERATE, RPC_PRIVATE,

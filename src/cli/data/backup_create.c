@@ -13,6 +13,7 @@
 #include "cli/core/input.h"
 #include "cli/core/local_node.h"
 #include "cli/core/options.h"
+#include "cli/data/backup_recipients.h"
 #include "cli/data/backup_stream.h"
 #include "cli/data/backup_verify.h"
 #include "cli/data/db_check.h"
@@ -26,6 +27,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 /* Lower the priority as much as the node does for its background jobs. */
 #define NICER 10
@@ -34,10 +36,13 @@ struct creating {
 	struct backup_output output;
 	struct cli *cli;
 	struct progress progress;
-	struct passphrase *passphrase; /* NULL: without keys */
+	struct passphrase *passphrase; /* may be NULL */
+	bool has_keys, is_encrypted;
 	struct bytes secrets;
+	struct backup_cipher cipher;
+	unsigned other_recipients;
 	struct err_text omitted;   /* files that the secrets lack */
-	struct public_key key;	   /* the data directory's */
+	struct key_info key;	   /* the data directory's */
 	struct backup_about given; /* only the fields that come from --config */
 	/* `stream` for a running node; otherwise `stopped` and `source`. */
 	struct backup_stream *stream;
@@ -57,35 +62,130 @@ static enum err read_node_key(struct creating *c, struct err_text *text)
 	if (!e)
 		e = keystore_info(&info, keys, "node", text);
 	if (!e)
-		c->key = info.public_key;
+		c->key = info;
 	return e;
 }
 
-static enum err seal_keys(struct creating *c, const char *config,
-			  struct err_text *text)
+/* Unless the keys are required, a problem with them must not cost the backup of
+ * the ledger. */
+static enum err drop_keys(struct creating *c, enum err e,
+			  const struct err_text *why)
 {
-	const char *dir = c->cli->data_dir;
-	char usual[FILE_PATH_BYTES];
-	enum err e = read_node_key(c, text);
+	if (cli_flag(c->cli, "with-keys"))
+		return e;
+	if (c->has_keys)
+		cli_note(c->cli, "warning: the backup omits the keys: %s",
+			 why->text[0] ? why->text : error_info(e)->sentence);
+	c->has_keys = false;
+	return ERR_OK;
+}
 
-	if (e == ERR_KEY_UNKNOWN)
-		return err_set(text, ERR_NOT_FOUND,
-			       "%.150s has no keys/node.key; specify the "
-			       "node's data directory with --data-dir",
-			       dir);
-	if (!e)
-		e = file_path(usual, dir, BACKUP_CONFIG_NAME);
-	if (!e)
-		e = input_passphrase(c->cli, &c->passphrase,
-				     "Passphrase for the backup: ", true, text);
-	if (e == ERR_KEY_NO_PASSPHRASE)
-		return err_set(text, e,
-			       "keys in a backup are always encrypted; at a "
-			       "terminal, enter the same passphrase twice");
+static enum err enter_passphrase(struct creating *c, struct err_text *text)
+{
+	const enum err e =
+		input_passphrase(c->cli, &c->passphrase,
+				 "Passphrase for the backup: ", true, text);
+
+	return e == ERR_KEY_NO_PASSPHRASE
+		       ? err_set(text, e,
+				 "keys in a backup are always encrypted; at a "
+				 "terminal, enter the same passphrase twice, "
+				 "or use --without-keys")
+		       : e;
+}
+
+static enum err find_passphrase(struct creating *c, bool may_ask,
+				struct err_text *text)
+{
+	const struct cli *cli = c->cli;
+
+	if (backup_passphrase_is_given(cli))
+		return enter_passphrase(c, text);
+	if (!cli_names_socket_alone(cli) &&
+	    file_is_there(cli->data_dir, BACKUP_PASSPHRASE_FILE)) {
+		const enum err e =
+			backup_stored_passphrase(&c->passphrase, cli, text);
+
+		if (e)
+			return drop_keys(c, e, text);
+		cli_note(cli,
+			 "using the passphrase in %s/" BACKUP_PASSPHRASE_FILE
+			 "; keep a copy on another machine",
+			 cli->data_dir);
+		return input_check_new_passphrase(cli, &c->passphrase, text)
+			       ? drop_keys(c, ERR_KEY_NO_PASSPHRASE, text)
+			       : ERR_OK;
+	}
+	return may_ask ? enter_passphrase(c, text) : ERR_OK;
+}
+
+/* Runs before the node is asked for its data, because it may wait for the
+ * user. */
+static enum err plan_keys(struct creating *c, struct err_text *text)
+{
+	const struct cli *cli = c->cli;
+	const bool is_required = cli_flag(cli, "with-keys");
+	struct err_text why = {""};
+	enum err unreadable = read_node_key(c, &why);
+
+	if (unreadable == ERR_KEY_UNKNOWN)
+		unreadable = err_set(&why, ERR_NOT_FOUND,
+				     "%.150s has no keys/node.key; specify the "
+				     "node's data directory with --data-dir",
+				     cli->data_dir);
+	if (unreadable && is_required)
+		return err_set(text, unreadable, "%s", why.text);
+	c->has_keys = !cli_flag(cli, "without-keys");
+
+	const bool may_ask =
+		is_required ||
+		(c->has_keys && !unreadable && !cli_names_socket_alone(cli) &&
+		 isatty(STDIN_FILENO) && isatty(STDERR_FILENO));
+	const enum err e = find_passphrase(c, may_ask, text);
+
+	c->has_keys = c->has_keys && c->passphrase;
+	return e || !unreadable ? e : drop_keys(c, unreadable, &why);
+}
+
+static enum err seal(struct creating *c, struct err_text *text)
+{
+	const char *config = cli_option(c->cli, "config");
+	char usual[FILE_PATH_BYTES];
+	const enum err e =
+		file_path(usual, c->cli->data_dir, BACKUP_CONFIG_NAME);
+
+	free((void *)c->secrets.data);
+	c->secrets = (struct bytes){NULL, 0};
 	return e ? e
-		 : backup_secrets_seal(&c->secrets, dir,
+		 : backup_secrets_seal(&c->secrets,
+				       c->is_encrypted ? &c->cipher.key : NULL,
+				       c->has_keys ? c->cli->data_dir : NULL,
 				       config ? config : usual, c->passphrase,
 				       &c->omitted, text);
+}
+
+static enum err seal_secrets(struct creating *c,
+			     const struct backup_about *about,
+			     struct err_text *text)
+{
+	enum err e = ERR_OK;
+
+	if (c->has_keys && !public_key_equal(&c->key.public_key, &about->node))
+		e = err_set(text, ERR_USAGE,
+			    "the keys in %.150s do not belong to the running "
+			    "node; specify its data directory with --data-dir",
+			    c->cli->data_dir);
+	else if (c->has_keys)
+		e = seal(c, text);
+	/* A lack of memory would prevent the second attempt too. */
+	if (e == ERR_NO_MEMORY)
+		passphrase_free(&c->passphrase);
+	if (e)
+		e = drop_keys(c, e, text);
+	if (e || c->has_keys)
+		return e;
+	c->secrets.size = 0;
+	return c->is_encrypted && c->passphrase ? seal(c, text) : ERR_OK;
 }
 
 static void note_omitted_mail(const struct creating *c)
@@ -95,11 +195,11 @@ static void note_omitted_mail(const struct creating *c)
 			 "warning: the backup omits %s; it takes only readable "
 			 "regular files, up to 16 MiB in total",
 			 c->omitted.text);
-	else if (!c->passphrase && file_is_there(c->cli->data_dir, BACKUP_MAIL))
+	else if (!c->has_keys && file_is_there(c->cli->data_dir, BACKUP_MAIL))
 		cli_note(c->cli,
 			 "warning: the backup omits the directory mail, "
-			 "because it contains secrets; use --with-keys to "
-			 "include it");
+			 "because it contains secrets; a backup with keys "
+			 "includes it");
 }
 
 static enum err open_stopped(struct creating *c, struct err_text *text)
@@ -116,7 +216,7 @@ static enum err open_stopped(struct creating *c, struct err_text *text)
 		return e;
 	/* A missing key does not prevent a backup of the data. */
 	if (!read_node_key(c, NULL))
-		order.node = c->key;
+		order.node = c->key.public_key;
 	order.genesis = c->stopped->hash;
 	order.store = c->stopped->store;
 	order.snapshot = c->stopped->snapshot;
@@ -144,6 +244,17 @@ static enum err put(void *context, struct bytes data, struct err_text *text)
 	return backup_output_put(&c->output, data, text);
 }
 
+static bool is_private(const struct creating *c, struct bytes config)
+{
+	const char *dir =
+		cli_names_socket_alone(c->cli) ? NULL : c->cli->data_dir;
+
+	return (c->stream && backup_stream_is_private(c->stream)) ||
+	       backup_is_private(config, dir) ||
+	       (c->given.config.data &&
+		backup_is_private(c->given.config, dir));
+}
+
 static enum err put_front(struct creating *c, struct err_text *text)
 {
 	char words[BACKUP_WORDS_BYTES];
@@ -153,12 +264,16 @@ static enum err put_front(struct creating *c, struct err_text *text)
 
 	if (e)
 		return e;
-	if (c->passphrase && !public_key_equal(&c->key, &about.node))
-		return err_set(
-			text, ERR_USAGE,
-			"the keys in %.150s do not belong to the running node; "
-			"specify its data directory with --data-dir",
-			c->cli->data_dir);
+	c->is_encrypted = is_private(c, about.config);
+	random_bytes(&c->cipher.key, sizeof(c->cipher.key));
+	e = seal_secrets(c, &about, text);
+	if (!e && c->is_encrypted) {
+		backup_front_words(words, &about);
+		e = backup_output_encrypt(&c->output, &c->cipher, words, &about,
+					  c->secrets, text);
+	}
+	if (e)
+		return e;
 	if (c->given.config.data) {
 		about.config = c->given.config;
 		about.urls_cut = c->given.urls_cut;
@@ -172,12 +287,12 @@ static enum err put_front(struct creating *c, struct err_text *text)
 
 	if (config)
 		about.config = cli_bytes(config);
-	backup_words(words, &about, c->passphrase != NULL);
+	backup_words(words, &about, c->has_keys);
 	e = put(c, (struct bytes){(uint8_t *)words, strlen(words) + 1}, text);
 	if (!e)
 		e = backup_put_about(put, c, &about, text);
 	free(config);
-	if (!e && c->passphrase)
+	if (!e && c->has_keys && !c->is_encrypted)
 		e = backup_put_frame(put, c, BACKUP_SECRETS, c->secrets, text);
 	return e;
 }
@@ -207,24 +322,52 @@ static bool blames_snapshot(const struct backup_file *f, struct err_text *text)
 	const struct backup_span *part = &f->parts[BACKUP_SNAPSHOT];
 	struct snapshot_file *snapshot = NULL;
 	const bool blames =
-		part->size > 0 &&
-		!snapshot_file_open_at(&snapshot, f->fd, part->start,
-				       part->size, &f->about.genesis, NULL) &&
+		part->size > 0 && !backup_file_snapshot(&snapshot, f, NULL) &&
 		history_check_chunks(snapshot, text) == ERR_CHECK_FAILED;
 
 	snapshot_file_close(&snapshot);
 	return blames;
 }
 
+static enum err add_recipients(void *context, const struct ledger *ledger,
+			       struct err_text *text)
+{
+	struct creating *c = context;
+	const struct public_key *own = &c->cipher.front.label.node;
+
+	(void)text;
+	if (public_key_equal(own, &c->key.public_key))
+		own = transport_cert_key(&c->key.cert, own);
+	c->other_recipients = backup_add_recipients(&c->cipher, own, ledger);
+	return ERR_OK;
+}
+
+static enum err finish_encryption(struct creating *c, struct err_text *text)
+{
+	if (!c->passphrase && c->other_recipients == 0)
+		cli_note(c->cli,
+			 "warning: only this node's key opens the backup, "
+			 "because it has no passphrase, and the network has no "
+			 "registrar or other validator; to survive the loss of "
+			 "this machine, make a backup with --passphrase-file "
+			 "FILE");
+	return backup_output_put_slots(&c->output, text);
+}
+
 static enum err verify(struct creating *c, struct err_text *text)
 {
+	const struct backup_known known = {.output = &c->output,
+					   .key = &c->cipher.key,
+					   .passphrase = c->passphrase};
 	struct err_text why = {""};
 	enum err e = checked_backup_open(&c->checked, c->cli, c->output.path,
-					 c->output.fd, &why);
+					 &known, &why);
 
-	if (!e && c->passphrase)
-		e = backup_secrets_open(&c->checked->secrets, c->checked->file,
-					c->passphrase, &why);
+	if (!e && c->has_keys)
+		e = checked_backup_unlock(c->checked, c->cli, &why);
+	if (!e && c->is_encrypted)
+		c->checked->visitor =
+			(struct history_visitor){add_recipients, c};
 	if (!e)
 		e = checked_backup_prove(c->checked, c->cli, HISTORY_STATE,
 					 &why);
@@ -273,8 +416,8 @@ static enum err create(struct creating *c, const char *path,
 	owner_leave(previous);
 	if (!e && config)
 		e = backup_redact_file(&c->given, config, text);
-	if (!e && cli_flag(c->cli, "with-keys"))
-		e = seal_keys(c, config, text);
+	if (!e)
+		e = plan_keys(c, text);
 	if (c->cli->client)
 		(void)setpriority(PRIO_PROCESS, 0,
 				  getpriority(PRIO_PROCESS, 0) + NICER);
@@ -284,21 +427,24 @@ static enum err create(struct creating *c, const char *path,
 		e = verify(c, text);
 	if (!e && c->rotated_path[0])
 		e = complete_name(c, text);
+	if (!e && c->is_encrypted)
+		e = finish_encryption(c, text);
 	if (!e)
 		e = backup_output_publish(&c->output, text);
-	if (!e && cli_flag(c->cli, "with-keys"))
+	if (!e && c->has_keys)
 		key_token_note(c->cli, "the backup refers to the token, but "
 				       "does not contain its secret");
 	if (!e)
 		note_omitted_mail(c);
 	backup_output_fini(&c->output);
 	passphrase_free(&c->passphrase);
+	secret_wipe(&c->cipher.key, sizeof(c->cipher.key));
 	free((void *)c->secrets.data);
 	free((void *)c->given.config.data);
 	return e;
 }
 
-/* Reconnects, because the stream's connection has an unread response. */
+/* Reconnects, because the node may have closed the idle connection. */
 static enum err tell_running(struct cli *cli, struct err_text *text)
 {
 	struct admin_error error;
@@ -313,13 +459,16 @@ static enum err tell_running(struct cli *cli, struct err_text *text)
 
 /* Update the metric of the last backup. A failure does not affect the
  * backup. */
-static void tell_node(struct cli *cli)
+static void tell_node(struct cli *cli, bool has_keys)
 {
 	struct err_text text = {""};
+	enum err e = cli->client ? tell_running(cli, &text)
+				 : backup_mark_keep(cli->data_dir,
+						    clock_wall_ms(), &text);
 
-	if (cli->client
-		    ? tell_running(cli, &text)
-		    : backup_mark_keep(cli->data_dir, clock_wall_ms(), &text))
+	if (!e && has_keys)
+		e = backup_mark_keys(cli->data_dir, clock_wall_ms(), &text);
+	if (e)
 		cli_note(cli,
 			 "the time of this backup could not be recorded on the "
 			 "node: %s",
@@ -332,8 +481,10 @@ int backup_create(struct cli *cli, const char *path, json_t **result,
 	const uint64_t began_us = clock_mono_us();
 	struct creating c = {.cli = cli};
 	struct err_text text = {""};
-	enum err e = cli->client ? ERR_OK : connect_if_running(cli, &text);
+	enum err e = backup_check_key_options(cli, &text);
 
+	if (!e && !cli->client)
+		e = connect_if_running(cli, &text);
 	signal(SIGXFSZ, SIG_IGN);
 	if (end) {
 		snprintf(c.rotated_path, sizeof(c.rotated_path), "%s", path);
@@ -342,7 +493,7 @@ int backup_create(struct cli *cli, const char *path, json_t **result,
 	if (!e)
 		e = create(&c, path, &text);
 	if (!e) {
-		tell_node(cli);
+		tell_node(cli, c.has_keys);
 		seeds_warn(cli,
 			   "backups contain no trustee seeds, so a node that "
 			   "is restored elsewhere cannot help to open "
@@ -378,11 +529,7 @@ static int cmd_BACKUP_CREATE(struct cli *cli)
 }
 
 static const struct cli_option BACKUP_OPTIONS[] = {
-	{"with-keys", NULL, false,
-	 "Include the data directory's keys, its mail directory, the site's "
-	 "files and the "
-	 "credentials in its "
-	 "configuration, encrypted with a passphrase"},
+	BACKUP_KEY_OPTIONS,
 	{"config", "FILE", false,
 	 "Configuration file of the node (default: config.yaml in the data "
 	 "directory)"},
@@ -398,9 +545,11 @@ const struct cli_command COMMAND_BACKUP_CREATE = {
 	.details =
 		"The node may be running or stopped. FILE must not exist. The "
 		"backup contains the state, the stored blocks, the genesis and "
-		"the configuration. Keys and credentials are included only "
-		"with --with-keys, and the sign log and trustee seeds are "
-		"never included. The "
+		"the configuration. It includes the keys and credentials, "
+		"encrypted, if there is a passphrase: from --passphrase-file, "
+		"the environment, backup.pass in the data directory, or the "
+		"terminal. The backup of a private network is encrypted as a "
+		"whole. The sign log and trustee seeds are never included. The "
 		"file is read back and verified before it gets its name.",
 	.options = BACKUP_OPTIONS,
 	.no_dry_run = true,

@@ -13,4 +13,14 @@
 int backup_create(struct cli *cli, const char *path, json_t **result,
 		  struct history_end *end, struct admin_error *error);
 
+#define BACKUP_KEY_OPTIONS                                                     \
+	{"with-keys", NULL, false,                                             \
+	 "Fail if the keys cannot be included (default: save the ledger "      \
+	 "without them)"},                                                     \
+	{                                                                      \
+		"without-keys", NULL, false,                                   \
+			"Omit the keys, the mail directory, the site's files " \
+			"and the credentials in the configuration"             \
+	}
+
 #endif

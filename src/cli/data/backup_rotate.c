@@ -307,18 +307,16 @@ static void save_state(const struct rotation *r)
 			 text.text);
 }
 
-/* A run by hand easily omits the option of the scheduled job. Its backup is
+/* A run by hand may lack the passphrase of the scheduled job. Its backup is
  * then the newest, but cannot restore the validator. */
-static void note_keys(struct rotation *r)
+static void note_keys(struct rotation *r, bool with_keys)
 {
-	const bool with_keys = cli_flag(r->cli, "with-keys");
-
 	if (!with_keys && json_get_flag(r->state, "with_keys"))
 		cli_note(r->cli,
 			 "warning: the previous backup in this directory "
 			 "included the keys, but the new backup does not; to "
-			 "include them, repeat the command with --with-keys "
-			 "and the same passphrase");
+			 "include them, repeat the command with the same "
+			 "passphrase");
 	json_put(r->state, "with_keys", json_boolean(with_keys));
 }
 
@@ -337,23 +335,25 @@ static int write_backup(struct rotation *r, json_t *content)
 	if (file_path(path, r->cli->words[0], name))
 		return cli_fail_code(r->cli, ERR_IO, "path too long");
 	json_put(r->state, "started_ms", json_u64(clock_wall_ms()));
-	backup_state_chain_key(chain_key, r->cli->data_dir,
-			       cli_flag(r->cli, "with-keys"));
+	backup_state_chain_key(chain_key, r->cli->data_dir, true);
 	code = backup_create(r->cli, path, &result, &end, &error);
 	if (code) {
 		json_put(r->state, "error", json_cstring(error.message));
 	} else {
 		snprintf(name, sizeof(name), "%s",
 			 basename(json_get_text(result, "file")));
+		const bool with_keys = json_get_flag(result, "has_keys");
+
 		json_object_del(r->state, "error");
 		note_block_time(r, name, end.time_ms);
 		json_put(r->state, "written", backup_state_end(&end));
-		json_put(r->state, "chain_key", json_cstring(chain_key));
+		json_put(r->state, "chain_key",
+			 json_cstring(with_keys ? chain_key : ""));
 		json_put(r->state, "file", json_format("%s/%s", r->dir, name));
 		json_object_set(r->state, "content",
 				content ? content : json_null());
 		code = cli_emit(r->cli, result, checked_backup_show);
-		note_keys(r);
+		note_keys(r, with_keys);
 	}
 	if (code == CLI_EXIT_OK && prune(r, name, &text)) {
 		cli_note(r->cli, "the backup was written, but: %s", text.text);
@@ -506,9 +506,7 @@ static const struct cli_option ROTATE_OPTIONS[] = {
 	 "register act, or if the settings have changed. The default of --keep "
 	 "is then that of the last run without this option, if it used this "
 	 "directory; otherwise the number of backups there, and at least 14"},
-	{"with-keys", NULL, false,
-	 "Include the data directory's keys and the credentials in its "
-	 "configuration, encrypted with a passphrase"},
+	BACKUP_KEY_OPTIONS,
 	{"config", "FILE", false,
 	 "Configuration file of the node (default: config.yaml in the data "
 	 "directory)"},

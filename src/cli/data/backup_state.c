@@ -4,9 +4,11 @@
 #include "base/clock.h"
 #include "base/clock_sync.h"
 #include "cli/core/retry.h"
+#include "cli/data/backup_access.h"
 #include "cli/server/site.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
+#include "storage/backupmark.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -46,7 +48,7 @@ static void add_files(json_t *content, const char *data_dir)
 	static const char *const FILES[][2] = {
 		{".", "genesis.json"},
 		{".", BACKUP_CONFIG_NAME},
-		{".", "backup.pass"},
+		{".", BACKUP_PASSPHRASE_FILE},
 		{"keys", "*.key"},
 		{BACKUP_MAIL, BACKUP_CONFIG_NAME},
 		{BACKUP_MAIL, "password"},
@@ -99,6 +101,13 @@ static enum err await_stored(struct cli *cli, uint64_t height,
 	return e;
 }
 
+static bool expects_keys(const struct cli *cli)
+{
+	return !cli_flag(cli, "without-keys") &&
+	       (cli_flag(cli, "with-keys") || backup_passphrase_is_given(cli) ||
+		file_is_there(cli->data_dir, BACKUP_PASSPHRASE_FILE));
+}
+
 enum err backup_state_content(struct cli *cli, json_t **out,
 			      struct admin_error *error)
 {
@@ -112,7 +121,7 @@ enum err backup_state_content(struct cli *cli, json_t **out,
 	json_array_append(content, json_object_get(stats, "transactions"));
 	json_array_append(content, json_object_get(stats, "states"));
 	json_array_append(content, json_object_get(stats, "voters"));
-	json_push(content, json_boolean(cli_flag(cli, "with-keys")));
+	json_push(content, json_boolean(expects_keys(cli)));
 	add_files(content, cli->data_dir);
 	*out = e ? NULL : json_incref(content);
 	json_decref(content);
@@ -150,6 +159,15 @@ enum err backup_state_save(const json_t *state, const char *data_dir,
 	return site_write_record(data_dir, BACKUP_STATE_FILE, state, text);
 }
 
+bool backup_state_has_keys(const char *data_dir)
+{
+	json_auto_t *state = site_read_record(data_dir, BACKUP_STATE_FILE);
+
+	return backup_mark_has_keys(data_dir) ||
+	       json_get_flag(state, "with_keys") ||
+	       json_object_get(state, "spared");
+}
+
 void backup_state_chain_key(char out[EVM_ADDRESS_TEXT_BYTES],
 			    const char *data_dir, bool with_keys)
 {
@@ -172,9 +190,10 @@ void backup_state_resume(const struct cli *cli, const struct history_end *end,
 		return;
 	backup_state_chain_key(chain_key, cli->data_dir, with_keys);
 
-	json_t *state = json_pack(
-		"{s:o,s:o,s:s}", "written", backup_state_end(end), "saved",
-		backup_state_end(end), "chain_key", chain_key);
+	json_t *state =
+		json_pack("{s:o,s:o,s:s,s:b}", "written", backup_state_end(end),
+			  "saved", backup_state_end(end), "chain_key",
+			  chain_key, "with_keys", with_keys);
 
 	if (backup_state_save(state, cli->data_dir, &text))
 		cli_note(cli, "warning: the backup was not recorded: %s",

@@ -39,6 +39,8 @@ const char *backup_state_skips(const json_t *state, const json_t *content,
 json_t *backup_state_end(const struct history_end *end);
 enum err backup_state_save(const json_t *state, const char *data_dir,
 			   struct err_text *text) MUST_USE;
+/* Whether any backup of the directory is known to include its keys. */
+bool backup_state_has_keys(const char *data_dir);
 /* The address of the chain key in a backup of the directory, or "". */
 void backup_state_chain_key(char out[EVM_ADDRESS_TEXT_BYTES],
 			    const char *data_dir, bool with_keys);

@@ -18,6 +18,7 @@
 struct backup_stream {
 	int fd;
 	uint64_t silence_ms;
+	bool is_private;
 	uint8_t room[BACKUP_ABOUT_BYTES_MAX];
 };
 
@@ -59,6 +60,20 @@ static enum err take_refusal(struct cli *cli, struct admin_error *error)
 	return e ? e : admin_error_set(error, ERR_RPC_PARSE, NULL);
 }
 
+/* The line that follows the descriptor, or NULL. */
+static json_t *take_response(struct cli *cli)
+{
+	struct bytes line;
+
+	while (!admin_client_line(cli->client, &line)) {
+		if (!is_readable(admin_client_fd(cli->client),
+				 cli->timeout_ms) ||
+		    admin_client_pump(cli->client))
+			return NULL;
+	}
+	return json_loadb((const char *)line.data, line.size, 0, NULL);
+}
+
 /* Avoids admin_client_call, which would discard the passed descriptor. */
 enum err backup_stream_open(struct backup_stream **out, struct cli *cli,
 			    struct admin_error *error)
@@ -81,10 +96,24 @@ enum err backup_stream_open(struct backup_stream **out, struct cli *cli,
 			error, ERR_IO,
 			"a backup cannot be transferred over a forwarded "
 			"socket; run this command on the node's machine");
+
+	json_auto_t *response = take_response(cli);
+
+	if (!response) {
+		close(fd);
+		return admin_error_set(error, ERR_TIMEOUT, NULL);
+	}
 	*out = mem_alloc(sizeof(**out));
+	(*out)->is_private =
+		json_get_flag(json_object_get(response, "result"), "private");
 	(*out)->fd = fd;
 	(*out)->silence_ms = cli->timeout_given ? cli->timeout_ms : SILENCE_MS;
 	return ERR_OK;
+}
+
+bool backup_stream_is_private(const struct backup_stream *s)
+{
+	return s->is_private;
 }
 
 void backup_stream_close(struct backup_stream **s)

@@ -10,6 +10,8 @@ struct backup_stream;
 /* Request a backup from the node that cli->client is connected to. */
 enum err backup_stream_open(struct backup_stream **out, struct cli *cli,
 			    struct admin_error *error) MUST_USE;
+/* Whether the node runs with private settings, wherever they came from. */
+bool backup_stream_is_private(const struct backup_stream *s);
 void backup_stream_close(struct backup_stream **s);
 
 /* Equivalents of backup_source_about and backup_source_write. The configuration

@@ -1,12 +1,12 @@
 #include "cli/data/backup_verify.h"
 
 #include "admin/json/genesis_json.h"
+#include "backup/output.h"
 #include "backup/pages.h"
 #include "backup/secrets.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hex.h"
-#include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/setup/setup.h"
 #include "crypto/keystore.h"
@@ -40,10 +40,40 @@ void backup_progress_end(struct progress *p, uint64_t done)
 
 /* --- Checking --- */
 
-static enum err read_file(struct checked_backup *b, const struct cli *cli,
-			  const char *path, struct err_text *text)
+static enum err find_key(struct checked_backup *b, struct cli *cli,
+			 struct backup_cipher *cipher,
+			 const struct backup_known *known,
+			 struct err_text *text)
+{
+	const enum err e = backup_front_read(&cipher->front, b->fd, text);
+
+	if (known->key)
+		cipher->key = *known->key;
+	if (e || known->key ||
+	    (known->recipient && backup_cipher_open(cipher, known->recipient)))
+		return e;
+	return backup_access_ledger(&b->access, cli, cipher, b->fd, text);
+}
+
+static enum err read_contents(struct checked_backup *b, const struct cli *cli,
+			      const struct backup_cipher *cipher, uint64_t size,
+			      struct err_text *text)
 {
 	struct progress progress;
+	enum err e;
+
+	progress_begin(&progress, cli, "reading", "MB", size / BACKUP_MB);
+	e = backup_file_decrypt(&b->file, b->fd, cipher, BACKUP_MARKS,
+				backup_progress, &progress, text);
+	backup_progress_end(&progress, e ? progress.shown : progress.total);
+	return e;
+}
+
+static enum err read_file(struct checked_backup *b, struct cli *cli,
+			  const char *path, const struct backup_known *known,
+			  struct err_text *text)
+{
+	struct backup_cipher cipher;
 	struct stat st;
 	enum err e;
 
@@ -60,11 +90,12 @@ static enum err read_file(struct checked_backup *b, const struct cli *cli,
 			text, ERR_USAGE,
 			"the backup must be a regular file, because it is read "
 			"more than once; save it to a file first");
-	progress_begin(&progress, cli, "reading", "MB",
-		       (uint64_t)st.st_size / BACKUP_MB);
-	e = backup_file_open(&b->file, b->fd, BACKUP_MARKS, backup_progress,
-			     &progress, text);
-	backup_progress_end(&progress, e ? progress.shown : progress.total);
+	if (!backup_front_peek(&cipher.front, b->fd))
+		return read_contents(b, cli, NULL, (uint64_t)st.st_size, text);
+	e = find_key(b, cli, &cipher, known, text);
+	if (!e)
+		e = read_contents(b, cli, &cipher, (uint64_t)st.st_size, text);
+	secret_wipe(&cipher.key, sizeof(cipher.key));
 	return e;
 }
 
@@ -96,19 +127,25 @@ static enum err read_genesis(struct checked_backup *b, const struct cli *cli,
 	return wanted ? setup_check_hash(wanted, &hash, text) : ERR_OK;
 }
 
-enum err checked_backup_open(struct checked_backup **out, const struct cli *cli,
-			     const char *path, int fd, struct err_text *text)
+enum err checked_backup_open(struct checked_backup **out, struct cli *cli,
+			     const char *path, const struct backup_known *known,
+			     struct err_text *text)
 {
+	const struct backup_known given =
+		known ? *known : (struct backup_known){NULL};
 	struct checked_backup *b = mem_alloc(sizeof(*b));
+	int fd = given.output ? given.output->fd : -1;
 	enum err e;
 
+	if (given.passphrase)
+		b->access.passphrase = passphrase_copy(given.passphrase);
 	genesis_init(&b->genesis);
 	if (fd < 0 && strcmp(path, "-") == 0)
 		fd = STDIN_FILENO;
 	/* A named pipe is refused, not waited for. */
 	b->fd = fd >= 0 ? fcntl(fd, F_DUPFD_CLOEXEC, 0)
 			: open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-	e = read_file(b, cli, path, text);
+	e = read_file(b, cli, path, &given, text);
 	if (!e)
 		e = read_genesis(b, cli, text);
 	if (e)
@@ -121,7 +158,7 @@ void checked_backup_close(struct checked_backup **b)
 {
 	if (!*b)
 		return;
-	backup_secrets_forget(&(*b)->secrets);
+	backup_access_fini(&(*b)->access);
 	backup_file_close(&(*b)->file);
 	genesis_fini(&(*b)->genesis);
 	if ((*b)->fd >= 0)
@@ -187,9 +224,7 @@ enum err checked_backup_prove(struct checked_backup *b, const struct cli *cli,
 	enum err e = ERR_OK;
 
 	if (part->size > 0)
-		e = snapshot_file_open_at(&snapshot, b->fd, part->start,
-					  part->size, &b->file->about.genesis,
-					  text);
+		e = backup_file_snapshot(&snapshot, b->file, text);
 	if (snapshot)
 		e = prove(b, cli, snapshot,
 			  from_genesis ? HISTORY_STATE : depth, text);
@@ -203,15 +238,10 @@ enum err checked_backup_prove(struct checked_backup *b, const struct cli *cli,
 enum err checked_backup_unlock(struct checked_backup *b, struct cli *cli,
 			       struct err_text *text)
 {
-	struct passphrase *passphrase = NULL;
-	enum err e = ERR_OK;
+	const enum err e =
+		backup_access_secrets(&b->access, cli, b->file, text);
 
-	if (b->file->parts[BACKUP_SECRETS].size > 0)
-		e = input_passphrase(cli, &passphrase,
-				     "Passphrase of the backup: ", false, text);
-	if (!e)
-		e = backup_secrets_open(&b->secrets, b->file, passphrase, text);
-	passphrase_free(&passphrase);
+	b->secrets = b->access.secrets;
 	return e;
 }
 
@@ -261,17 +291,35 @@ void backup_words(char out[BACKUP_WORDS_BYTES],
 				 "credentials, encrypted"
 			  : "",
 		 has_keys ? ""
-			  : "all keys (use --with-keys to include them)" MORE,
+			  : "all keys, which a lost validator needs too" MORE,
 		 lacks_config(about, has_keys),
 		 about->base ? MORE "older blocks, which the node did not have"
 			     : "");
+}
+
+void backup_front_words(char out[BACKUP_WORDS_BYTES],
+			const struct backup_about *about)
+{
+	char genesis[HASH_HEX_BYTES], node[2 * PUBLIC_KEY_BYTES + 1];
+
+	hash_hex(genesis, &about->genesis);
+	hex_encode(node, about->node.b, PUBLIC_KEY_BYTES);
+	snprintf(out, BACKUP_WORDS_BYTES,
+		 BACKUP_ENCRYPTED_TITLE
+		 "genesis   %s\n"
+		 "node      %s\n"
+		 "created   %s\n"
+		 "height    %s\n"
+		 "The rest is encrypted; `bcai-gov restore` opens it.\n",
+		 genesis, node, show_time(about->made_ms),
+		 show_count(about->height));
 }
 
 json_t *checked_backup_answer(const struct checked_backup *b, const char *path,
 			      uint64_t began_us)
 {
 	const struct backup_about *about = &b->file->about;
-	const bool has_keys = b->file->parts[BACKUP_SECRETS].size > 0;
+	const bool has_keys = backup_file_has_keys(b->file);
 	char words[BACKUP_WORDS_BYTES];
 	json_t *o = json_object();
 
@@ -280,7 +328,7 @@ json_t *checked_backup_answer(const struct checked_backup *b, const char *path,
 	backup_words(words, about, has_keys);
 	json_put(o, "ok", json_true());
 	json_put(o, "file", json_text(path, strlen(path)));
-	json_put(o, "bytes", json_u64(b->file->size));
+	json_put(o, "bytes", json_u64(b->file->stored_size));
 	json_put(o, "seconds",
 		 json_real((double)(clock_mono_us() - began_us) / 1e6));
 	json_put(o, "hash", json_hash(&b->file->hash));
@@ -292,6 +340,7 @@ json_t *checked_backup_answer(const struct checked_backup *b, const char *path,
 	json_put(o, "keys_opened", json_boolean(b->secrets.size > 0));
 	json_put(o, "contents", json_cstring(strchr(words, '\n') + 1));
 	history_put(o, &b->history);
+	json_put(o, "encrypted", json_boolean(b->file->cipher != NULL));
 	return o;
 }
 
@@ -302,9 +351,14 @@ void checked_backup_show(struct cli *cli, const json_t *o)
 	       json_get_text(o, "chain_id"), json_get_text(o, "contents"));
 	printf("checksum of %s bytes is correct %s\n",
 	       show_thousands(json_get_text(o, "bytes")), show_mark(true));
-	if (json_is_true(json_object_get(o, "keys_opened")))
+	if (json_get_flag(o, "encrypted"))
+		puts("the whole backup is encrypted, because the network is "
+		     "private");
+	if (json_get_flag(o, "keys_opened"))
 		printf("the passphrase decrypts the keys %s\n",
 		       show_mark(true));
+	else if (json_get_flag(o, "has_keys"))
+		puts("the keys were not opened, and are not verified");
 	history_show(o);
 }
 
@@ -325,17 +379,63 @@ static void note_tokens(const struct cli *cli, struct bytes secrets)
 	}
 }
 
+/* Returns ERR_NOT_PROVEN if the passphrase is missing. */
+static enum err check_keys(struct checked_backup *b, struct cli *cli,
+			   struct err_text *text)
+{
+	if (cli_flag(cli, "without-keys") ||
+	    !(backup_file_has_keys(b->file) || cli_flag(cli, "with-keys")))
+		return ERR_OK;
+
+	const enum err e = checked_backup_unlock(b, cli, text);
+
+	return e == ERR_KEY_NO_PASSPHRASE || (e && b->access.is_code)
+		       ? ERR_NOT_PROVEN
+		       : e;
+}
+
+static int report(struct cli *cli, const struct checked_backup *b,
+		  bool lacks_passphrase, uint64_t began_us)
+{
+	if (b->history.closed.lacking > 0 || b->history.retired.lacking > 0)
+		return cli_fail_with(
+			cli, ERR_NOT_PROVEN,
+			"not proven: the state and the blocks are valid, but "
+			"the backup lacks ballots or texts of ended votes",
+			"let the node fetch them from its peers, and make a "
+			"new backup; or omit --full");
+	if (lacks_passphrase)
+		return cli_fail_with(
+			cli, ERR_NOT_PROVEN,
+			"not proven: the ledger is valid, but the keys cannot "
+			"be checked without the backup's passphrase",
+			"give it with --passphrase-file FILE, or verify only "
+			"the ledger with --without-keys");
+	note_tokens(cli, b->secrets);
+	return cli_emit(cli, checked_backup_answer(b, cli->words[0], began_us),
+			checked_backup_show);
+}
+
 static int cmd_BACKUP_VERIFY(struct cli *cli)
 {
 	const uint64_t began_us = clock_mono_us();
 	struct err_text text = {""};
-	struct checked_backup *b;
-	int code;
-	enum err e = checked_backup_open(&b, cli, cli->words[0], -1, &text);
+	struct checked_backup *b = NULL;
+	enum err e = backup_check_key_options(cli, &text);
 
-	if (!e && cli_flag(cli, "with-keys"))
-		e = checked_backup_unlock(b, cli, &text);
 	if (!e)
+		e = checked_backup_open(&b, cli, cli->words[0], NULL, &text);
+	if (e == ERR_KEY_NO_PASSPHRASE)
+		return cli_fail_with(
+			cli, ERR_NOT_PROVEN,
+			"not proven: no key or passphrase opens the backup",
+			text.text);
+	if (!e)
+		e = check_keys(b, cli, &text);
+
+	const bool lacks_passphrase = e == ERR_NOT_PROVEN;
+
+	if (!e || lacks_passphrase)
 		e = checked_backup_prove(b, cli,
 					 cli_flag(cli, "full")
 						 ? HISTORY_FULL
@@ -343,12 +443,10 @@ static int cmd_BACKUP_VERIFY(struct cli *cli)
 					 &text);
 	if (!e)
 		e = history_require_valid(&b->history, &text);
-	if (!e)
-		note_tokens(cli, b->secrets);
-	code = e ? cli_fail_code(cli, e, text.text)
-		 : cli_emit(cli,
-			    checked_backup_answer(b, cli->words[0], began_us),
-			    checked_backup_show);
+
+	const int code = e ? cli_fail_code(cli, e, text.text)
+			   : report(cli, b, lacks_passphrase, began_us);
+
 	checked_backup_close(&b);
 	return code;
 }
@@ -357,8 +455,9 @@ static const struct cli_option BACKUP_VERIFY_OPTIONS[] = {
 	{"genesis-hash", "HASH", false,
 	 "Fail unless the backup belongs to the network with this genesis "
 	 "hash"},
-	{"with-keys", NULL, false,
-	 "Also check that the passphrase decrypts the keys"},
+	{"with-keys", NULL, false, "Fail if the backup contains no keys"},
+	{"without-keys", NULL, false,
+	 "Verify only the ledger, not the keys in the backup"},
 	{"full", NULL, false,
 	 "Also replay the blocks before the backup's state snapshot and verify "
 	 "the ballots of closed votes, as `db check` does"},
@@ -371,10 +470,12 @@ const struct cli_command COMMAND_BACKUP_VERIFY = {
 	.arguments_max = 1,
 	.arguments = "FILE",
 	.doc = "Verify a backup file",
-	.details = "Checks the file's checksum, and verifies its state and "
-		   "blocks against the validators' certificates. Verifies the "
-		   "signatures of all its transactions. Exits with 6 "
-		   "if verification fails. Works offline.",
+	.details =
+		"Checks the file's checksum, and verifies its state and "
+		"blocks against the validators' certificates. Verifies the "
+		"signatures of all its transactions, and that the passphrase "
+		"decrypts its keys. Exits with 6 if a check fails, or cannot "
+		"be made without a missing passphrase or key. Works offline.",
 	.options = BACKUP_VERIFY_OPTIONS,
 	.output = BACKUP_OUTPUT,
 	.run = cmd_BACKUP_VERIFY,

@@ -28,6 +28,7 @@
 #include <unistd.h>
 
 #define NODE_KEY      "keys/node.key"
+#define KEY_PROMPT    "Passphrase for the node's key: "
 #define SIGN_LOG      "keys/sign.log"
 #define OLD_STORE     "db/" UNPACK_OLD_FOLDER
 #define OLD_SNAPSHOTS "snapshots/" UNPACK_OLD_FOLDER
@@ -215,16 +216,24 @@ static enum err read_key(const char *dir, struct public_key *out,
 static enum err check_place(struct cli *cli, struct checked_backup *b,
 			    struct err_text *text)
 {
-	struct public_key key;
+	struct public_key key = b->file->about.node;
 	enum err e = check_network(cli, &b->file->about.genesis, text);
 
 	if (!e)
 		e = check_room(cli, text);
 	if (!e && file_is_there(cli->data_dir, NODE_KEY))
 		e = read_key(cli->data_dir, &key, text);
-	if (!e && b->file->parts[BACKUP_SECRETS].size > 0 &&
-	    b->secrets.size == 0 && !wants(cli, "without-keys"))
+
+	/* In a rollback, operators restore the backup of another node. */
+	const bool wants_keys =
+		!wants(cli, "without-keys") &&
+		(public_key_equal(&key, &b->file->about.node) ||
+		 backup_passphrase_is_given(cli) || wants(cli, "rehearse"));
+
+	if (!e && wants_keys && backup_file_has_keys(b->file))
 		e = checked_backup_unlock(b, cli, text);
+	if (e == ERR_KEY_PASSPHRASE && b->access.is_code)
+		e = ERR_OK;
 	if (e == ERR_KEY_NO_PASSPHRASE)
 		return err_set(text, e,
 			       "the backup contains encrypted keys; use "
@@ -347,10 +356,14 @@ static enum err unpack(struct cli *cli, const struct restore_order *order,
 	struct fill fill = {.dir = dir, .file = order->ledger->file};
 	enum err e = ERR_OK;
 
-	/* The backup's passphrase must not become that of a throwaway key. */
-	if (needs_key && (!rehearses || wants(cli, "encrypt")))
-		e = setup_passphrase(cli, &passphrase,
-				     "Passphrase for the node's key: ", text);
+	/* A recovery code must not become the passphrase of a key, and neither
+	 * must the backup's passphrase become that of a throwaway key. */
+	if (needs_key && b->access.is_code && wants(cli, "encrypt"))
+		e = passphrase_from_terminal(&passphrase, KEY_PROMPT, true,
+					     text);
+	else if (needs_key && !b->access.is_code &&
+		 (!rehearses || wants(cli, "encrypt")))
+		e = setup_passphrase(cli, &passphrase, KEY_PROMPT, text);
 	if (!e)
 		e = prove_and_fill(cli, order->ledger, &fill, text);
 	if (!e && order->ledger != b)
@@ -548,7 +561,7 @@ static int cmd_RESTORE(struct cli *cli)
 	signal(SIGXFSZ, SIG_IGN);
 	e = check_early(cli, &text);
 	if (!e)
-		e = checked_backup_open(&b, cli, cli->words[0], -1, &text);
+		e = checked_backup_open(&b, cli, cli->words[0], NULL, &text);
 	if (!e)
 		e = restore_run(cli, &(struct restore_order){b, b, NULL},
 				&text);
@@ -611,7 +624,11 @@ const struct cli_command COMMAND_RESTORE = {
 	.doc = "Restore a data directory from a backup",
 	.details =
 		"The node must be stopped. The backup is verified before any "
-		"data is replaced. Existing keys and an existing sign log are "
+		"data is replaced. An encrypted backup opens with its "
+		"passphrase, a registrar's recovery code in place of the "
+		"passphrase, or a node, validator or registrar key in the key "
+		"directory; only the passphrase restores the keys. Existing "
+		"keys and an existing sign log are "
 		"always kept. If neither the directory nor the backup provides "
 		"a node key, a new key is generated. A backup contains no sign "
 		"log, so a validator that has lost its sign log needs `key "

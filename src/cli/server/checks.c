@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "cli/core/render.h"
+#include "cli/data/backup_access.h"
 #include "cli/data/backup_copy.h"
 #include "cli/data/backup_state.h"
 #include "cli/mail/service.h"
@@ -107,7 +108,7 @@ static void check_passphrase(json_t *findings, const char *dir)
 	struct err_text text = {""};
 	char path[FILE_PATH_BYTES];
 
-	if (file_path(path, dir, SERVER_PASSPHRASE_FILE) ||
+	if (file_path(path, dir, BACKUP_PASSPHRASE_FILE) ||
 	    passphrase_from_file(&passphrase, path, &text))
 		add_finding(findings, "backup", false,
 			    "backups need their passphrase: %s; put your copy "
@@ -157,6 +158,11 @@ static void check_backups(json_t *findings, const char *dir, bool is_site)
 				    : "");
 	else if (!work)
 		add_finding_warning(findings, "backup", "%s", why.text);
+	else if (is_site && made_ms && !backup_state_has_keys(dir))
+		add_finding(
+			findings, "backup", false,
+			"no recorded backup includes the keys, so none can "
+			"restore the site; run backup create FILE --with-keys");
 	else if (is_site && made_ms)
 		add_finding(findings, "backup", true,
 			    "the last backup was verified at %s",

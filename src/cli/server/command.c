@@ -10,6 +10,7 @@
 #include "cli/core/process.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/data/backup_access.h"
 #include "cli/mail/service.h"
 #include "cli/server/checks.h"
 #include "cli/server/direct.h"
@@ -404,7 +405,7 @@ static bool schedule_backups(struct server *s)
 			json_format(" backup rotate %s/backups --with-keys "
 				    "--passphrase-file %s/%s",
 				    dir.text, dir.text,
-				    SERVER_PASSPHRASE_FILE));
+				    BACKUP_PASSPHRASE_FILE));
 		return true;
 	}
 	if (make_backup_dir(&text))
@@ -428,7 +429,7 @@ static bool schedule_backups(struct server *s)
 				    "journalctl -u bcai-gov-backup");
 	add_finding_warning(s->steps, "backup",
 			    "keep a copy of the passphrase, " SERVICE_DIR
-			    "/" SERVER_PASSPHRASE_FILE
+			    "/" BACKUP_PASSPHRASE_FILE
 			    ", on another machine and apart from the backups");
 	return true;
 }

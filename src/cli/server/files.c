@@ -8,6 +8,7 @@
 #include "base/hex.h"
 #include "base/text.h"
 #include "cli/core/render.h"
+#include "cli/data/backup_access.h"
 #include "cli/power/founding.h"
 #include "cli/server/direct.h"
 #include "cli/server/public_url.h"
@@ -212,10 +213,10 @@ static enum err check_secrets(const struct server *s, struct err_text *text)
 			       "missing; put that key back",
 			       s->keys);
 	if (!s->domain.is_trial &&
-	    !file_is_there(dir, SERVER_PASSPHRASE_FILE) && had_passphrase(dir))
+	    !file_is_there(dir, BACKUP_PASSPHRASE_FILE) && had_passphrase(dir))
 		return err_set(
 			text, ERR_CHECK_FAILED,
-			"%.80s/" SERVER_PASSPHRASE_FILE
+			"%.80s/" BACKUP_PASSPHRASE_FILE
 			" is missing; put your copy back, for the node's user "
 			"with mode 600. Only if you have none, write a new "
 			"passphrase there, which opens no earlier backup",
@@ -471,7 +472,7 @@ static enum err write_passphrase(const struct server *s, struct err_text *text)
 {
 	char path[FILE_PATH_BYTES], line[2 * PASSPHRASE_BYTES + 1];
 	uint8_t secret[PASSPHRASE_BYTES];
-	enum err e = file_path(path, s->cli->data_dir, SERVER_PASSPHRASE_FILE);
+	enum err e = file_path(path, s->cli->data_dir, BACKUP_PASSPHRASE_FILE);
 
 	if (e || access(path, F_OK) == 0)
 		return e;
@@ -482,7 +483,7 @@ static enum err write_passphrase(const struct server *s, struct err_text *text)
 	if (!e && s->is_founded)
 		add_finding_warning(
 			s->steps, "backup",
-			"wrote a new passphrase to " SERVER_PASSPHRASE_FILE
+			"wrote a new passphrase to " BACKUP_PASSPHRASE_FILE
 			"; earlier backups keep theirs");
 	explicit_bzero(secret, sizeof(secret));
 	explicit_bzero(line, sizeof(line));

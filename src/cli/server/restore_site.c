@@ -1,10 +1,10 @@
 /* The first step of `setup --restore`: the data directory of a lost server. */
 #include "cli/server/server.h"
 
+#include "backup/rotated.h"
 #include "backup/secrets.h"
 #include "backup/unpack.h"
 #include "base/arena.h"
-#include "cli/core/input.h"
 #include "cli/data/backup_state.h"
 #include "cli/data/restore.h"
 #include "cli/server/standby.h"
@@ -12,6 +12,7 @@
 #include "cli/setup/setup.h"
 #include "cli/validator/key_recall.h"
 #include "config/config_file.h"
+#include "crypto/key_file.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -20,40 +21,82 @@
 
 struct sources {
 	struct checked_backup *site, *observer; /* `observer` may be NULL */
-	struct passphrase *passphrase;
 };
+
+/* A file among the secrets of an unlocked backup, or nothing. */
+static struct bytes secret_file(const struct checked_backup *b,
+				const char *name)
+{
+	struct bytes path, content;
+	struct reader r;
+
+	reader_init(&r, b->secrets.data, b->secrets.size);
+	while (backup_record_read(&r, &path, &content)) {
+		if (path.size == strlen(name) &&
+		    memcmp(path.data, name, path.size) == 0)
+			return content;
+	}
+	return cli_bytes("");
+}
+
+/* The key of the site's validator opens an observer's backup too. */
+static enum err open_ledger(struct cli *cli, struct sources *in,
+			    struct err_text *text)
+{
+	const struct bytes file = secret_file(in->site, "keys/node.key");
+	struct key_file stored;
+	struct secret_key *key =
+		!key_file_decode(&stored, file.data, file.size) &&
+				stored.form == KEY_FORM_CLEAR
+			? secret_key_from_seed(stored.seed)
+			: NULL;
+	const struct backup_known known = {
+		.recipient = key, .passphrase = in->site->access.passphrase};
+	const enum err e = checked_backup_open(
+		&in->observer, cli, cli_option(cli, "ledger"), &known, text);
+
+	secret_wipe(&stored, sizeof(stored));
+	secret_key_free(&key);
+	return e;
+}
+
+/* Reads only the start of the file, so that no secret is requested in vain. */
+static enum err check_sources(const struct cli *cli, struct err_text *text)
+{
+	return backup_lacks_keys(cli_option(cli, "restore"))
+		       ? err_set(text, ERR_USAGE,
+				 "--restore needs a backup of the site with "
+				 "its "
+				 "keys, but this file has none; pass an "
+				 "earlier backup "
+				 "with keys as --restore, and this file as "
+				 "--ledger")
+		       : ERR_OK;
+}
 
 static enum err open_sources(struct cli *cli, struct sources *in,
 			     struct err_text *text)
 {
 	const char *ledger = cli_option(cli, "ledger");
-	enum err e = checked_backup_open(&in->site, cli,
-					 cli_option(cli, "restore"), -1, text);
+	enum err e = check_sources(cli, text);
 
-	if (!e && in->site->file->parts[BACKUP_SECRETS].size == 0)
-		return err_set(
-			text, ERR_USAGE,
-			"--restore needs a backup of the site with its "
-			"keys, but this file has none; pass an earlier backup "
-			"with keys as --restore, and this file as --ledger");
+	if (!e)
+		e = checked_backup_open(&in->site, cli,
+					cli_option(cli, "restore"), NULL, text);
+	if (!e)
+		e = checked_backup_unlock(in->site, cli, text);
+	if (e == ERR_KEY_PASSPHRASE && !(in->site && in->site->access.is_code))
+		return err_set(text, e,
+			       "the passphrase does not open this backup");
 	if (!e && ledger)
-		e = checked_backup_open(&in->observer, cli, ledger, -1, text);
+		e = open_ledger(cli, in, text);
 	if (!e && ledger &&
 	    !hash_equal(&in->site->file->about.genesis,
 			&in->observer->file->about.genesis))
 		return err_set(
 			text, ERR_DATA_OTHER_NETWORK,
 			"--ledger and --restore belong to different networks");
-	if (!e)
-		e = input_passphrase(cli, &in->passphrase,
-				     "Passphrase of the backup: ", false, text);
-	if (!e)
-		e = backup_secrets_open(&in->site->secrets, in->site->file,
-					in->passphrase, text);
-	return e == ERR_KEY_PASSPHRASE
-		       ? err_set(text, e,
-				 "the passphrase does not open this backup")
-		       : e;
+	return e;
 }
 
 /* --- Settings --- */
@@ -61,16 +104,7 @@ static enum err open_sources(struct cli *cli, struct sources *in,
 /* The complete configuration in an unlocked backup. */
 static struct bytes config_of(const struct checked_backup *b)
 {
-	struct bytes path, content;
-	struct reader r;
-
-	reader_init(&r, b->secrets.data, b->secrets.size);
-	while (backup_record_read(&r, &path, &content)) {
-		if (path.size == strlen(BACKUP_CONFIG_NAME) &&
-		    memcmp(path.data, BACKUP_CONFIG_NAME, path.size) == 0)
-			return content;
-	}
-	return cli_bytes("");
+	return secret_file(b, BACKUP_CONFIG_NAME);
 }
 
 /* A real site may accept localhost too, but that is not its name. */
@@ -147,21 +181,20 @@ static enum err recover_from_last_backup(struct server *s,
 {
 	const char *dir = s->cli->data_dir;
 	json_auto_t *state = site_read_record(dir, BACKUP_STATE_FILE);
-	struct sources in = {NULL};
-	char path[FILE_PATH_BYTES];
+	struct passphrase *passphrase = NULL;
+	struct checked_backup *b = NULL;
 	struct err_text unused;
 	enum err e = ERR_OK;
 
-	if (!file_path(path, dir, SERVER_PASSPHRASE_FILE) &&
-	    !passphrase_from_file(&in.passphrase, path, &unused) &&
-	    !checked_backup_open(&in.site, s->cli, json_get_text(state, "file"),
-				 -1, &unused) &&
-	    in.site->file->parts[BACKUP_SECRETS].size > 0 &&
-	    !backup_secrets_open(&in.site->secrets, in.site->file,
-				 in.passphrase, &unused))
-		e = recover_settings(s, in.site, text);
-	checked_backup_close(&in.site);
-	passphrase_free(&in.passphrase);
+	if (!backup_stored_passphrase(&passphrase, s->cli, &unused) &&
+	    !checked_backup_open(
+		    &b, s->cli, json_get_text(state, "file"),
+		    &(struct backup_known){.passphrase = passphrase},
+		    &unused) &&
+	    !checked_backup_unlock(b, s->cli, &unused))
+		e = recover_settings(s, b, text);
+	checked_backup_close(&b);
+	passphrase_free(&passphrase);
 	return e;
 }
 
@@ -335,9 +368,9 @@ static enum err store_passphrase(const char *dir,
 	char path[FILE_PATH_BYTES];
 	size_t size;
 	const char *bytes = passphrase_bytes(passphrase, &size);
-	const enum err e = file_path(path, dir, SERVER_PASSPHRASE_FILE);
+	const enum err e = file_path(path, dir, BACKUP_PASSPHRASE_FILE);
 
-	return e || file_is_there(dir, SERVER_PASSPHRASE_FILE)
+	return e || file_is_there(dir, BACKUP_PASSPHRASE_FILE)
 		       ? e
 		       : file_create(path, bytes, size, 0600, text);
 }
@@ -373,9 +406,8 @@ enum err server_restore(struct server *s, struct err_text *text)
 			    ? keep_network(s, &in, text)
 			    : install(s, &in, text);
 	if (!e)
-		e = store_passphrase(dir, in.passphrase, text);
+		e = store_passphrase(dir, in.site->access.passphrase, text);
 	checked_backup_close(&in.site);
 	checked_backup_close(&in.observer);
-	passphrase_free(&in.passphrase);
 	return e;
 }

@@ -10,9 +10,8 @@
 #include "ledger/genesis.h"
 
 /* The key of the first member until a browser replaces it. */
-#define SERVER_LINK_KEY	       "setup-link"
-#define SERVER_PASSPHRASE_FILE "backup.pass"
-#define SERVER_URL_BYTES       (DOMAIN_BYTES + 16)
+#define SERVER_LINK_KEY	 "setup-link"
+#define SERVER_URL_BYTES (DOMAIN_BYTES + 16)
 
 struct server {
 	struct cli *cli;

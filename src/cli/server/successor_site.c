@@ -19,7 +19,7 @@
 #define LEDGER_FILES                                                           \
 	"@(db|snapshots|joining|from-genesis|peers.json|audit.log*|"           \
 	"anchors.log*|alerts.json|chain-[0-9]*|recovery|sole-validator|"       \
-	"history-gap|*-epochs|backed-up|stopped)"
+	"history-gap|*-epochs|backed-up*|stopped)"
 
 static const char ARCHIVE_CONFIG[] =
 	"role: observer\nstrangers: refuse\nhttp.access: members\n";
@@ -55,8 +55,9 @@ static enum err check_existing(const struct server *s, bool *is_done,
 {
 	struct checked_backup *backup = NULL;
 	struct hash existing;
-	enum err e = checked_backup_open(
-		&backup, s->cli, cli_option(s->cli, "successor-of"), -1, text);
+	enum err e = checked_backup_open(&backup, s->cli,
+					 cli_option(s->cli, "successor-of"),
+					 NULL, text);
 
 	if (e)
 		return e;

@@ -8,6 +8,7 @@
 #include "base/protocol.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/data/backup_state.h"
 #include "cli/mail/admin_alerts.h"
 #include "cli/server/checks.h"
 #include "cli/server/public_url.h"
@@ -474,16 +475,23 @@ static void check_owner(struct cli *cli, json_t *list, const json_t *status)
 	json_decref(result);
 }
 
-/* The alert BackupOld waits two days, which is too long for the only copy. */
+/* A network of fewer validators halts if it loses one key. */
+#define VALIDATORS_WITH_SPARE 4u
+
+/* The alert BackupOld waits two days, which is too long for the only copy, and
+ * it counts backups without keys. */
 static void check_first_backup(const struct cli *cli, json_t *list,
 			       const json_t *status)
 {
-	if (json_get_number(status, "validators") == 1 &&
-	    json_get_number(status, "peers") == 0 &&
-	    strcmp(json_get_text(status, "role"), "validator") == 0 &&
-	    file_is_there(cli->data_dir, "db") &&
-	    !cli_is_testnet_node(cli->socket) &&
-	    backup_mark_read(cli->data_dir) == 0)
+	const uint64_t validators = json_get_number(status, "validators");
+	const bool has_backup = backup_mark_read(cli->data_dir) > 0;
+
+	if (strcmp(json_get_text(status, "role"), "validator") != 0 ||
+	    !file_is_there(cli->data_dir, "db") ||
+	    cli_is_testnet_node(cli->socket))
+		return;
+	if (!has_backup && validators == 1 &&
+	    json_get_number(status, "peers") == 0)
 		add_finding_warning(
 			list, "backup",
 			"this is the only validator, no peer is connected, and "
@@ -492,6 +500,13 @@ static void check_first_backup(const struct cli *cli, json_t *list,
 				? "it has not been backed up since its restore"
 				: "this data directory has never been backed "
 				  "up");
+	else if (has_backup && validators < VALIDATORS_WITH_SPARE &&
+		 !backup_state_has_keys(cli->data_dir))
+		add_finding_warning(
+			list, "backup",
+			"the network cannot continue without this validator's "
+			"key, and no recorded backup includes it; run backup "
+			"create FILE --with-keys");
 }
 
 static const char *exit_advice(const struct cli *cli,

@@ -44,7 +44,8 @@ static bool was_public(const struct checked_backup *b)
 {
 	const struct bytes raw = b->file->about.config;
 
-	if (raw.size == 0 || new_network_is_private(&b->genesis))
+	if (raw.size == 0 || b->file->cipher ||
+	    new_network_is_private(&b->genesis))
 		return false;
 
 	char *yaml = memcpy(mem_alloc(raw.size + 1), raw.data, raw.size);
@@ -168,7 +169,7 @@ enum err predecessor_take(struct cli *cli, struct genesis *genesis,
 
 	if (!e)
 		e = checked_backup_open(&backup, cli,
-					cli_option(cli, "successor-of"), -1,
+					cli_option(cli, "successor-of"), NULL,
 					text);
 	if (e)
 		return e;

@@ -5,6 +5,7 @@
 #include "base/background_job.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "config/config_peers.h"
 #include "node/commit/commit.h"
 #include "node/state.h"
 #include "node/sync/snapshots.h"
@@ -153,12 +154,14 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 		on_done(w->data, e, text.text);
 }
 
-enum err backup_begin(void *node, int fd, struct err_text *text)
+enum err backup_begin(void *node, int fd, bool *is_private,
+		      struct err_text *text)
 {
 	struct node *n = node;
 	struct backup *b;
 	enum err e;
 
+	*is_private = config_is_private(n->config);
 	if (n->stopping)
 		return ERR_SHUTTING_DOWN;
 	if (n->backup)

@@ -9,7 +9,8 @@ struct node;
 
 /* Start streaming a backup to `fd`. Implements `backup` of struct
  * admin_backend. */
-enum err backup_begin(void *node, int fd, struct err_text *text) MUST_USE;
+enum err backup_begin(void *node, int fd, bool *is_private,
+		      struct err_text *text) MUST_USE;
 /* Record that the client has stored and verified the backup. Returns
  * ERR_NOT_FOUND if no backup was sent, or an error of backup_mark_keep. */
 enum err backup_verified(void *node, struct err_text *text) MUST_USE;

@@ -284,7 +284,7 @@ def check_backup(club, mailer):
     assert journal.stat().st_size < 10000 and mailer.run("journal") == records
 
     own, backup, restored = club.node.folder, club.folder / "backup", club.folder / "restored"
-    assert "use --with-keys" in club.prints("--data-dir", own, "backup", "create", f"{backup}.0")
+    assert "omits the directory mail" in club.prints("--data-dir", own, "backup", "create", f"{backup}.0")
     kept = files(mailer.folder)
     assert any(path.suffix == ".off" for path in kept)
     (mailer.folder / "large").write_bytes(bytes(16 << 20))

@@ -23,6 +23,7 @@ from lib.site_directory import Site, found
 
 REFUSED, USAGE, NOT_FOUND, CHECK_FAILED = 1, 3, 5, 6
 DAY_S = 86400
+NO_KEYS = ("--without-keys",)
 
 
 def test_mail_setup(context):
@@ -77,8 +78,8 @@ def test_start_hint_names_the_service(context):
         pathlib.Path("/etc/systemd/system", unit).touch()
     for folder, hint in (("/var/lib/bcai-gov", "systemctl start bcai-govd"),
                          ("/var/lib/other", "bcai-govd --data-dir /var/lib/other")):
-        assert shell(f"{context.build}/bcai-gov", "--data-dir", folder, "restore",
-                     backup).endswith(f"start the node with: {hint}\n")
+        assert shell(f"{context.build}/bcai-gov", "--data-dir", folder, "restore", backup,
+                     "--passphrase-file", site.folder / "backup.pass").endswith(f"start the node with: {hint}\n")
 
 
 def test_mail_follows_a_new_host_name(context):
@@ -219,7 +220,7 @@ def test_backup_warns_when_it_drops_the_keys(context):
     keys = "--with-keys", "--passphrase-file", site.folder / "backup.pass"
     with site.running():
         warned = ["included the keys" in site("backup", "rotate", site.backups, *options).err
-                  for options in ((), keys, keys, (), ())]
+                  for options in (NO_KEYS, keys, (), NO_KEYS, NO_KEYS)]
     assert warned == [False, False, False, True, False]
 
 
@@ -238,7 +239,7 @@ def test_last_backup_with_keys_is_kept(context):
         rotate(*keys)
         full = rotate(*keys)
         for _ in range(2):
-            plain = rotate()
+            plain = rotate(*NO_KEYS)
             assert set(os.listdir(site.backups)) == set(os.listdir(remote)) == {full, plain}
         full = rotate(*keys)
         assert os.listdir(site.backups) == [full]
@@ -248,7 +249,7 @@ def test_last_backup_with_keys_is_kept(context):
         copies = json.loads((site.folder / "backup-state.json").read_text())["copies"]
         del copies["with_keys"]
         site.record(copies=copies)
-        plain = rotate()
+        plain = rotate(*NO_KEYS)
         assert set(os.listdir(site.backups)) == set(os.listdir(remote)) == {full, plain}
 
 
@@ -258,11 +259,11 @@ def test_unreadable_backup_is_not_displaced_by_one_without_keys(context):
     keys = "--with-keys", "--passphrase-file", site.folder / "backup.pass"
     with site.running():
         full = site("backup", "rotate", site.backups, *keys).data["file"]
-        unreadable = site("backup", "rotate", site.backups).data["file"]
+        unreadable = site("backup", "rotate", site.backups, *NO_KEYS).data["file"]
         os.chmod(unreadable, 0)
         if os.access(unreadable, os.R_OK):
             pytest.skip("this account can read every file")
-        plain = site("backup", "rotate", site.backups).data["file"]
+        plain = site("backup", "rotate", site.backups, *NO_KEYS).data["file"]
     assert {str(path) for path in site.backups.iterdir()} == {full, unreadable, plain}
 
 
@@ -274,7 +275,7 @@ def test_restore_with_a_later_backup_without_keys(context):
         full = site("backup", "rotate", site.backups, "--with-keys", *secret).data["file"]
         site.act("proposal", "submit", "--title", "Roof")
         site("wait", "proposal", 1, "voting")
-        plain = site("backup", "rotate", site.backups).data
+        plain = site("backup", "rotate", site.backups, *NO_KEYS).data
     refuses(new, [(("setup", DOMAIN, "--restore", plain["file"]), USAGE, "this file as --ledger")])
     steps = new("setup", DOMAIN, "--restore", full, "--ledger", plain["file"], *secret, "--yes").data["steps"]
     assert f"block {plain['height']} from the site's backup" in steps[0]["text"]
@@ -293,7 +294,7 @@ def test_spared_backup_does_not_extend_the_retention(context):
             (site.backups / f"{full.name[:8]}-2020-01-{day:02}-000000000.backup").touch()
         counts = []
         for day in range(1, 4):
-            pathlib.Path(site.tick().data["file"]).rename(
+            pathlib.Path(site.tick(*NO_KEYS).data["file"]).rename(
                 site.backups / f"{full.name[:8]}-2021-01-{day:02}-000000000.backup")
             counts.append(len(os.listdir(site.backups)))
     assert counts == [22, 22, 22] and oldest.exists()
@@ -463,7 +464,7 @@ def test_restore_without_the_logo(context):
     with site.running():
         site.configure(f"  logo: {site.home}/lost.png")
         assert "lost.png" in site("backup", "create", backup, "--with-keys").err
-        site("backup", "create", site.home / "ledger")
+        site("backup", "create", site.home / "ledger", *NO_KEYS)
     steps = new("setup", "localhost", "--restore", backup, "--ledger", site.home / "ledger",
                 "--yes").data["steps"]
     assert [row["name"] for row in steps[:3]] == ["restore", "logo", "network"]

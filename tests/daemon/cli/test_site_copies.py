@@ -120,11 +120,11 @@ def test_further_nodes_stay_private(context):
             config.write_text(text)
         copy, backup = Site(context, f"copy{i}"), site.home / f"{i}.backup"
         observer("backup", "create", backup)
-        copy("restore", backup)
+        copy("restore", backup, "--keys", observer.folder / "keys")
         (copy.folder / "config.yaml").unlink()
         assert audience(copy) == expected
         rehearsal = Site(context, f"rehearsal{i}")
-        rehearsal("restore", backup, "--rehearse")
+        rehearsal("restore", backup, "--rehearse", "--keys", observer.folder / "keys")
         assert audience(rehearsal) == expected
 
 

@@ -105,8 +105,8 @@ def test_successor_site_keeps_its_people(context):
                   "--genesis-hash", new)
     site.gov("db", "check")
 
-    site.folder = site.folder.with_name("replacement")
-    site.succeed(backup)
+    keys, site.folder = site.folder / "keys", site.folder.with_name("replacement")
+    site.gov(*words, backup, "--yes", "--keys", keys)
     with site.running() as node:
         assert old in challenge(site)
         assert people(site, node) == before

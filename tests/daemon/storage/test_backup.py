@@ -78,7 +78,7 @@ def test_backup_refused(context):
             (gzip.compress(data), "compressed"), (data[:-40], "truncated"),
             (data + b"\n", "trailing data"),
             (data.replace(b"contains", b"cantains", 1), "checksum does not match"),
-            (data.replace(b"backup 1", b"backup 2", 1), "version 2"),
+            (data.replace(b"backup 1", b"backup 3", 1), "version 3"),
             (rewritten(data, lambda k, b: b * (1 + (k == PAGE))), "corrupt"),
             (rewritten(data, lambda k, b: b[:99] + bytes([b[99] ^ 1]) + b[100:]
                        if k == SNAPSHOT else b), "chunk 0"),
@@ -118,7 +118,7 @@ def test_backup_refused(context):
 
 
 def test_backup_secrets(context):
-    """A backup contains keys and credentials only on request, and then encrypted. A
+    """A backup contains keys and credentials only with a passphrase, and then encrypted. A
     restore neither overwrites a key nor brings back a key that was exported."""
     net = context.network(validators=1)
     node, here = net.nodes[0], pathlib.Path(context.folder)

@@ -131,6 +131,53 @@ static void pages_return_the_same_results_as_the_store(void **state)
 	store_close(&s);
 }
 
+static void check_encrypted_ranges(const uint8_t *contents, size_t size)
+{
+	const struct backup_about about = {.height = 7};
+	struct backup_cipher written = {.key = {{1}}}, read = written;
+	uint8_t *out = mem_alloc(size + HASH_BYTES);
+	struct backup_output o;
+
+	OK(backup_output_init(&o, path, NULL, NULL));
+	OK(backup_output_encrypt(&o, &written, BACKUP_ENCRYPTED_TITLE, &about,
+				 text_of(""), NULL));
+	OK(put(&o, (struct bytes){contents, size}, NULL));
+	OK(backup_output_end(&o, NULL));
+	assert_true(backup_front_peek(&read.front, o.fd));
+	OK(backup_front_read(&read.front, o.fd, NULL));
+	assert_int_equal(backup_cipher_contents_size(&read, o.size),
+			 size + HASH_BYTES);
+	for (size_t start = 0; start < size;
+	     start += BACKUP_SEGMENT_BYTES / 2) {
+		const struct backup_span rest = {start,
+						 size + HASH_BYTES - start};
+
+		OK(backup_cipher_read(&read, o.fd, o.size, out, rest, NULL));
+		assert_memory_equal(out, contents + start, size - start);
+		assert_memory_equal(out + size - start, read.front.hash.b,
+				    HASH_BYTES);
+	}
+	backup_output_fini(&o);
+	free(out);
+}
+
+static void encrypted_contents_may_end_anywhere_in_a_segment(void **state)
+{
+	static const size_t SEGMENTS[] = {1, 4, 16, 17};
+	uint8_t *contents = mem_alloc(LARGE_BYTES);
+
+	(void)state;
+	random_bytes(contents, LARGE_BYTES);
+	for (size_t i = 0; i < sizeof(SEGMENTS) / sizeof(*SEGMENTS); i++) {
+		for (size_t less = HASH_BYTES - 1; less <= HASH_BYTES + 1;
+		     less++)
+			check_encrypted_ranges(
+				contents,
+				SEGMENTS[i] * BACKUP_SEGMENT_BYTES - less);
+	}
+	free(contents);
+}
+
 static void flip(int fd, off_t at)
 {
 	uint8_t byte;
@@ -313,6 +360,8 @@ TEST_SUITE(test_backup)
 		cmocka_unit_test(pages_return_the_same_results_as_the_store),
 		cmocka_unit_test(
 			any_changed_byte_and_any_other_length_is_refused),
+		cmocka_unit_test(
+			encrypted_contents_may_end_anywhere_in_a_segment),
 		cmocka_unit_test(key_sizes_are_limited_to_those_a_node_writes),
 		cmocka_unit_test(a_file_created_meanwhile_is_not_overwritten),
 		cmocka_unit_test(

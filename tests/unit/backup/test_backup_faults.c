@@ -225,13 +225,13 @@ static void unreadable_mail_files_are_reported_and_left_out(void **state)
 	make_file(BACKUP_MAIL "/password", "secret");
 	make_loop(BACKUP_MAIL "/link");
 	make_loop(BACKUP_REMINDERS);
-	OK(backup_secrets_seal(&sealed, dir, in_dir(BACKUP_CONFIG_NAME),
+	OK(backup_secrets_seal(&sealed, NULL, dir, in_dir(BACKUP_CONFIG_NAME),
 			       passphrase, &omitted, NULL));
 	assert_string_equal(omitted.text, BACKUP_REMINDERS " and 1 more");
 	backup_secrets_forget(&sealed);
 
 	make_file("keys/node.key", "damaged");
-	assert_int_not_equal(backup_secrets_seal(&sealed, dir,
+	assert_int_not_equal(backup_secrets_seal(&sealed, NULL, dir,
 						 in_dir(BACKUP_CONFIG_NAME),
 						 passphrase, &omitted, &text),
 			     ERR_OK);
