@@ -217,8 +217,10 @@ libcli_a_SOURCES = \
 	src/cli/proof/block.c \
 	src/cli/proof/checkpoint.c \
 	src/cli/proof/receipt.c \
+	src/cli/proof/receipt_live.c src/cli/proof/receipt_live.h \
 	src/cli/proof/receipt_record.c \
 	src/cli/proof/receipt_record.h \
+	src/cli/proof/receipt_texts.c src/cli/proof/receipt_texts.h \
 	src/cli/proof/tx.c src/cli/proof/tx.h \
 	src/cli/setup/accounts.c src/cli/setup/accounts.h \
 	src/cli/setup/bootstrap_list.c src/cli/setup/bootstrap_list.h \

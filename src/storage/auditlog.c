@@ -145,6 +145,6 @@ enum err auditlog_verify(struct audit_summary *out, const char *path,
 	struct linelog_summary s;
 	enum err e = linelog_verify(&s, path, &KIND, genesis, text);
 
-	*out = (struct audit_summary){s.entries, s.broken, s.last};
+	*out = (struct audit_summary){s.entries, s.broken, s.last, s.is_cut};
 	return e;
 }

@@ -57,6 +57,7 @@ struct audit_summary {
 	uint64_t entries; /* Good ones. */
 	uint64_t broken;  /* Number of the first that is not; 0: none. */
 	struct hash last; /* The newest hash of the good part. */
+	bool is_cut;	  /* An incomplete line follows the good part. */
 };
 
 /* Check the whole chain of a file, also one in use. `genesis` may be NULL.

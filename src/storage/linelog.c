@@ -564,7 +564,8 @@ static enum err verify_file(struct linelog_summary *out, FILE *file,
 	while (e == ERR_OK && fgets(line, sizeof(line), file)) {
 		size = strlen(line);
 		/* A line being written, or one that a crash cut short. */
-		if (feof(file))
+		out->is_cut = feof(file) != 0;
+		if (out->is_cut)
 			break;
 		if (size > 0 && line[size - 1] == '\n' &&
 		    line_follows(out, kind, line, size - 1))

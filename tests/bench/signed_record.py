@@ -53,9 +53,9 @@ def run(build: str, work: str, show: Callable[..., None]) -> None:
     # The three measurements alternate, so that a change of load affects them alike.
     for _ in range(ROUNDS):
         path.write_text(whole)
-        signed = cpu_s([*verify, "--require-signatures"])
+        signed = cpu_s(verify)
         path.write_text(stripped)
-        rounds.append((signed, cpu_s(verify), bare_s(ballots)))
+        rounds.append((signed, cpu_s([*verify, "--trust-validators"]), bare_s(ballots)))
     signed, unsigned, bare = (min(times) for times in zip(*rounds, strict=True))
     show("record_ballots", ballots, "ballots")
     show("record_signed_s", signed, "s", 2)

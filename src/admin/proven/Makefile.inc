@@ -18,6 +18,8 @@ libadmin_a_SOURCES += \
 	src/admin/proven/records.c \
 	src/admin/proven/recount.c src/admin/proven/recount.h \
 	src/admin/proven/recount_binding.c src/admin/proven/recount_binding.h \
+	src/admin/proven/recount_relations.c \
+	src/admin/proven/recount_relations.h \
 	src/admin/proven/recount_parts.c src/admin/proven/recount_parts.h \
 	src/admin/proven/recount_hidden.c src/admin/proven/recount_hidden.h \
 	src/admin/proven/recount_marks.c src/admin/proven/recount_marks.h \

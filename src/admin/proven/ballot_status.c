@@ -259,8 +259,16 @@ static struct status status_of(const struct comparison *c,
 	if (facts->has_outcome && facts->code)
 		return not_counted("the network refused it");
 	if (c->record->time_ms < facts->time_ms)
-		return (struct status){"unknown", "the record is older than "
-						  "the ballot; save it again"};
+		return (struct status){
+			"unknown",
+			c->record->is_live
+				? "the node's state is older than the ballot; "
+				  "the node is behind, or has lost the ballot"
+				: "the record is older than the ballot; save "
+				  "it again"};
+	if (p->state == 0)
+		return not_counted(
+			"the vote is missing; a restore can cause this");
 	if (b->has_id ? !hash_equal(&b->id, &p->id) : !was_open)
 		return not_counted("this number now belongs to another vote");
 	if (!outcome_was_decided(p))
@@ -277,7 +285,10 @@ static struct status status_of(const struct comparison *c,
 		return (struct status){
 			"counted",
 			held.spoiled ? "it is spoiled, and thus an abstention"
-				     : "it is among the recounted ballots"};
+			: c->record->is_live
+				? "it is the voter's ballot in the certified "
+				  "state"
+				: "it is among the recounted ballots"};
 	if (c->is_unidentified)
 		return UNIDENTIFIED;
 	if (was_open && is_later(c, voter, &held))

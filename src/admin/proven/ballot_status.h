@@ -24,6 +24,7 @@ struct recorded_vote {
 	/* The ballots with verified signatures, by voter: the signing `key`,
 	 * whether it `is_current`, and `valid_until_ms`. */
 	json_t *signed_ballots;
+	bool is_live; /* The records come from a node, not from a file. */
 };
 
 struct account_view;

@@ -11,6 +11,7 @@
 #include "admin/proven/recount_hidden.h"
 #include "admin/proven/recount_marks.h"
 #include "admin/proven/recount_outcome.h"
+#include "admin/proven/recount_relations.h"
 #include "admin/proven/recount_signatures.h"
 #include "base/arena.h"
 #include "base/hex.h"
@@ -460,7 +461,8 @@ static enum err check_ballots(struct recount *c, const json_t *contents)
 					       contents, c->parts};
 
 	if (recount_check_binding(&c->has_proposer, &c->state, p, contents,
-				  c->text))
+				  c->text) ||
+	    recount_check_relations(&c->state, p, c->closed, c->text))
 		return ERR_CHECK_FAILED;
 	if (proposal_is_hidden(p) &&
 	    recount_hidden(&c->verified, c->bulletin, &c->anonymous, &records,

@@ -71,15 +71,6 @@ static bool has_possible_floor(const struct rules *rules)
 	return true;
 }
 
-static bool fits_total(const struct proposal *p)
-{
-	uint64_t own = 0;
-
-	for (size_t i = 0; i < RECORDED_CHOICES; i++)
-		own += p->tally.choice[i].power.tokens;
-	return own <= p->total.power.tokens;
-}
-
 enum err recount_check_binding(bool *has_proposer, struct proven *s,
 			       const struct proposal *p, const json_t *contents,
 			       struct err_text *text)
@@ -100,9 +91,6 @@ enum err recount_check_binding(bool *has_proposer, struct proven *s,
 	else if (!has_possible_floor(&p->rules))
 		problem = "the vote has a floor of stake, but its mechanism "
 			  "has none";
-	else if (!fits_total(p))
-		problem = "the voters exceed the number or the voting power of "
-			  "the eligible accounts";
 	return problem ? err_set(text, ERR_CHECK_FAILED, "%s", problem)
 		       : ERR_OK;
 }

@@ -22,7 +22,6 @@ struct check {
 	uint32_t opened, spoiled, by_proxy;
 	struct plaintext *recorded; /* Owned; those of a secret vote. */
 	struct anonymous_ballots *anonymous;
-	struct power power; /* the voters' own */
 	struct election_definition definition;
 	struct count_rules rules;
 	struct election_progress progress;
@@ -70,33 +69,12 @@ static enum err take_trustees(struct check *c)
 static enum err check_voter(struct check *c, uint32_t voter,
 			    const struct ballot_record *r)
 {
-	const struct proposal *p = c->in->proposal;
-	const struct power *total = &p->total.power;
-
 	if (r->signer != voter && !c->bulletin->is_secret)
 		return REFUTE(c, "the ballot of account %u has another signer",
 			      voter);
 	if (r->choice != CHOICE_HIDDEN && c->bulletin->is_secret)
 		return REFUTE(c, "the secret ballot of account %u has a choice",
 			      voter);
-	if (r->height < p->snapshot_height)
-		return REFUTE(c,
-			      "the ballot of account %u was cast before voting "
-			      "opened",
-			      voter);
-	if (r->tokens < p->rules.vote_min_stake && r->reputation == 0)
-		return REFUTE(c,
-			      "account %u lacks the stake or the reputation "
-			      "that a voter needs",
-			      voter);
-	/* The number of a token's holders is unknown, and stored as 0. */
-	if ((p->total.voters > 0 && c->bulletin->count >= p->total.voters) ||
-	    r->tokens > total->tokens - c->power.tokens ||
-	    r->reputation > total->reputation - c->power.reputation)
-		return REFUTE(c, "the voters exceed the number or the voting "
-				 "power of the eligible accounts");
-	c->power.tokens += r->tokens;
-	c->power.reputation += r->reputation;
 	return ERR_OK;
 }
 

@@ -6,6 +6,7 @@
 #include "chain/rpc.h"
 #include "chain/token_votes.h"
 #include "cli/core/render.h"
+#include "cli/core/verdict.h"
 #include "cli/power/token_probe.h"
 #include "cli/signing/attestation.h"
 
@@ -35,6 +36,8 @@ struct verification {
 	json_t *problems;	   /* the ballots that do not match */
 	uint64_t ballot_counts[VERDICTS];
 	uint64_t counts[VERDICTS];
+	bool has_stated_base;	 /* from power.supply, so it is a rule */
+	bool has_uncertain_base; /* which may be a later supply */
 };
 
 static const json_t *reading_of(const struct verification *v)
@@ -214,6 +217,7 @@ static void check_base(struct verification *v)
 				     &why);
 
 	if (is_stated) {
+		v->has_stated_base = true;
 		cli_note(v->cli,
 			 "the base is not compared: this token has no "
 			 "totalSupply(), so the base comes from power.supply");
@@ -233,11 +237,12 @@ static void check_base(struct verification *v)
 		add_check(v, "base", verdict, text);
 		return;
 	}
-	cli_note(v->cli,
-		 "the base is not compared: this token keeps no history of its "
-		 "supply, so the base can be a later supply or power.supply "
-		 "(%s)",
-		 json_string_value(text));
+	v->has_uncertain_base = true;
+	add_check(
+		v, "base", UNCHECKED,
+		json_format("%s; this token keeps no history of its supply, "
+			    "so the base can be a later supply or power.supply",
+			    json_string_value(text)));
 	json_decref(text);
 }
 
@@ -361,21 +366,22 @@ static void show_verification(struct cli *cli, const json_t *o)
 	(void)cli;
 	show_results(json_object_get(o, "checks"), "name");
 	show_results(json_object_get(o, "problems"), "address");
-	if (strcmp(result, VERDICT_NAMES[MATCHES]) == 0)
+	if (json_get_flag(o, "base_certified"))
+		puts("The ballots match the token. The base of the quorum is "
+		     "only certified.");
+	else if (strcmp(result, VERDICT_NAMES[MATCHES]) == 0)
 		puts("The voting power matches the token.");
 	else if (strcmp(result, VERDICT_NAMES[DIFFERS]) == 0)
 		puts("The vote DIFFERS from the token at this endpoint. "
 		     "Confirm "
 		     "that with a second endpoint.");
 	else
-		puts("The vote is not verified, because some checks could not "
-		     "be made. Try another endpoint.");
+		puts("The voting power is not proven.");
 }
 
 static int compare(struct verification *v)
 {
-	static const int EXITS[] = {CLI_EXIT_OK, CLI_EXIT_CHECK_FAILED,
-				    CLI_EXIT_REFUSED};
+	struct proof_gap gap = {0};
 	json_t *o = json_object();
 
 	check_block(v);
@@ -393,13 +399,34 @@ static int compare(struct verification *v)
 	json_put(o, "ballots", json_count(json_array_size(v->ballots)));
 	json_object_set(o, "checks", v->checks);
 	json_object_set(o, "problems", v->problems);
+	if (verdict == DIFFERS) {
+		json_put(o, "proven", json_false());
 
-	const int code = cli_emit(v->cli, o, show_verification);
+		const int failed = cli_emit(v->cli, o, show_verification);
 
-	return code ? code : EXITS[verdict];
+		return failed ? failed : CLI_EXIT_CHECK_FAILED;
+	}
+
+	const bool lacks_only_base =
+		v->has_uncertain_base && v->counts[UNCHECKED] == 1;
+
+	if (lacks_only_base)
+		gap_certified(
+			&gap,
+			"try an archive endpoint; --trust-validators accepts "
+			"the certified base",
+			"the token does not confirm the base of the quorum");
+	else if (verdict == UNCHECKED)
+		gap.why =
+			(struct err_text){"some checks could not be made",
+					  "try again, or use another endpoint"};
+	json_put_flag(o, "base_certified",
+		      lacks_only_base ||
+			      (v->has_stated_base && verdict == MATCHES));
+	return verdict_emit(v->cli, o, show_verification, &gap);
 }
 
-/* Exit code 6 is reserved for a difference. */
+/* An unusable endpoint is no verdict on the vote. */
 static int open_chain(struct verification *v)
 {
 	struct err_text text = {""};
@@ -438,15 +465,13 @@ static int cmd_POWER_VERIFY(struct cli *cli)
 	return code;
 }
 
-static const struct cli_option VERIFY_OPTIONS[] = {OPTION_ENDPOINT,
-						   OPTIONS_END};
+static const struct cli_option VERIFY_OPTIONS[] = {
+	OPTION_ENDPOINT, OPTION_TRUST_VALIDATORS, OPTIONS_END};
 
 static const struct cli_field VERIFY_OUTPUT[] = {
-	OUT("proposal", ID),
-	OUT("timepoint", ID),
-	OUT("ballots", COUNT),
-	OUT("problems.address", ADDRESS),
-	OUT_END,
+	OUT("proposal", ID),   OUT("timepoint", ID),
+	OUT("ballots", COUNT), OUT("problems.address", ADDRESS),
+	OUT("error.code", ID), OUT_END,
 };
 
 const struct cli_command COMMAND_POWER_VERIFY = {
@@ -461,8 +486,7 @@ const struct cli_command COMMAND_POWER_VERIFY = {
 		"and the reading's block with the token. The endpoint needs "
 		"old state only for balances. It does not check that a wallet "
 		"linked the key that voted. Exits with 6 if anything "
-		"differs, and with 1 if an error of the endpoint left "
-		"something unchecked.",
+		"differs, or is not proven because a call failed.",
 	.options = VERIFY_OPTIONS,
 	.output = VERIFY_OUTPUT,
 	.run = cmd_POWER_VERIFY,

@@ -3,6 +3,7 @@
 
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/core/verdict.h"
 #include "storage/auditlog.h"
 
 #include <stdio.h>
@@ -66,6 +67,7 @@ static int cmd_AUDIT_VERIFY(struct cli *cli)
 	char own[FILE_PATH_BYTES];
 	const char *path = cli->word_count ? cli->words[0] : own;
 	struct audit_summary summary;
+	struct proof_gap gap = {0};
 	struct err_text text = {""};
 	json_t *o;
 	enum err e = file_path(own, cli->data_dir, "audit.log");
@@ -79,12 +81,18 @@ static int cmd_AUDIT_VERIFY(struct cli *cli)
 	o = json_object();
 	json_put(o, "entries", json_u64(summary.entries));
 	json_put(o, "last", json_hash(&summary.last));
-	return cli_emit(cli, o, show_chain);
+	if (summary.is_cut)
+		gap.why = (struct err_text){
+			"the log ends with an incomplete entry",
+			"copy or verify the log again; after a crash, the node "
+			"removes that entry when it starts"};
+	return verdict_emit(cli, o, show_chain, &gap);
 }
 
 static const struct cli_field AUDIT_VERIFY_OUTPUT[] = {
 	OUT("entries", COUNT),
 	OUT("last", ID),
+	OUT("error.code", ID),
 	OUT_END,
 };
 
@@ -95,7 +103,8 @@ const struct cli_command COMMAND_AUDIT_VERIFY = {
 	.arguments = "[FILE]",
 	.doc = "Verify the hash chain of the audit log",
 	.details = "FILE defaults to audit.log in the data directory. Exits "
-		   "with 6 if the log is corrupt. Works offline.",
+		   "with 6 if the log is corrupt, or ends with an incomplete "
+		   "entry. Works offline.",
 	.output = AUDIT_VERIFY_OUTPUT,
 	.run = cmd_AUDIT_VERIFY,
 };

@@ -10,6 +10,7 @@
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
 #include "cli/proof/receipt_record.h"
+#include "cli/proof/receipt_texts.h"
 #include "cli/proof/tx.h"
 #include "cli/signing/ballot_id.h"
 #include "cli/signing/resolve_id.h"
@@ -23,8 +24,8 @@
 #include <string.h>
 #include <unistd.h>
 
-/* Four intervals of early checkpoints with the default parameters. */
-#define OUTCOME_WAIT_MS 1000u
+/* A receipt without its outcome is not proven. The web app waits as long. */
+#define OUTCOME_WAIT_MS 10000u
 
 static void show_saved(struct cli *cli, const json_t *o)
 {
@@ -141,45 +142,67 @@ const struct cli_command COMMAND_RECEIPT_GET = {
 	.arguments_max = 1,
 	.arguments = "TX",
 	.doc = "Fetch the proof that a transaction is finalised",
-	.details =
-		"Waits up to --timeout until the node can produce the "
-		"receipt, and up to a second more for a checkpoint that proves "
-		"the outcome. TX may be abbreviated. Check the result with "
-		"\"receipt verify\".",
+	.details = "Waits up to --timeout until the node can produce the "
+		   "receipt, and up to 10 seconds more for a checkpoint that "
+		   "proves "
+		   "the outcome. TX may be abbreviated. Check the result with "
+		   "\"receipt verify\".",
 	.options = CLI_RECEIPT_OPTIONS,
 	.output = OUTPUT_OF("receipt.get"),
 	.run = cmd_RECEIPT_GET,
 };
 
+/* The state of `receipt verify`. The JSON values are owned. */
+struct verification {
+	struct hash genesis;
+	struct receipt_facts facts;
+	json_t *proposals; /* that a saved page encloses, or NULL */
+	json_t *report;
+	struct proof_gap gap;
+};
+
+static enum err check_ballots(struct cli *cli, struct verification *v,
+			      const struct tx *tx, struct err_text *text)
+{
+	const struct cast_ballots cast = {&v->facts, &tx->payload.vote,
+					  tx->nonce, tx->valid_until_ms};
+
+	/* The network may have refused a ballot because of its id. */
+	if (v->facts.has_outcome && !v->facts.code &&
+	    receipt_texts_check(v->proposals, cast.vote, &v->genesis, text))
+		return ERR_CHECK_FAILED;
+	if (cli_option(cli, "record"))
+		return receipt_record_compare(cli, v->report, &cast,
+					      &v->genesis, text);
+	if (cli->remote)
+		return receipt_node_compare(cli, v->report, &cast, &v->genesis,
+					    &v->gap, text);
+	return ERR_OK;
+}
+
 /* Unknown content is omitted, and is an error only with --id or --record. */
-static enum err put_content(struct cli *cli, json_t *o, struct arena *arena,
-			    const struct hash *genesis, struct bytes raw,
-			    const struct receipt_facts *facts,
+static enum err put_content(struct cli *cli, struct verification *v,
+			    struct arena *arena, struct bytes raw,
 			    struct err_text *text)
 {
 	struct tx tx;
 
-	if (codec_tx_decode(&tx, arena, genesis, raw, text))
+	if (codec_tx_decode(&tx, arena, &v->genesis, raw, text))
 		return cli_option(cli, "id") || cli_option(cli, "record")
 			       ? ERR_CHECK_FAILED
 			       : ERR_OK;
-	json_put(o, "content", tx_value(&tx));
+	json_put(v->report, "content", tx_value(&tx));
 
 	const enum err e = ballots_check_pins(cli, &tx.payload, text);
 
-	if (!e && cli->remote && !cli_option(cli, "record") &&
-	    tx.payload.kind == PAYLOAD_VOTE)
-		receipt_node_compare(cli, o, facts, genesis);
-	if (e || !cli_option(cli, "record"))
+	if (e)
 		return e;
-	if (tx.payload.kind != PAYLOAD_VOTE)
-		return err_set(text, ERR_CHECK_FAILED,
-			       "the receipt is not for a ballot");
-	return receipt_record_compare(
-		cli, o,
-		&(struct cast_ballots){facts, &tx.payload.vote, tx.nonce,
-				       tx.valid_until_ms},
-		genesis, text);
+	if (tx.payload.kind == PAYLOAD_VOTE)
+		return check_ballots(cli, v, &tx, text);
+	return cli_option(cli, "record")
+		       ? err_set(text, ERR_CHECK_FAILED,
+				 "the receipt is not for a ballot")
+		       : ERR_OK;
 }
 
 static json_t *facts_value(const struct receipt_facts *f)
@@ -236,10 +259,8 @@ static void show_facts(struct cli *cli, const json_t *o)
 	receipt_record_show(o);
 }
 
-static int emit_facts(struct cli *cli, json_t *o)
+static int emit_facts(struct cli *cli, json_t *o, struct proof_gap *gap)
 {
-	struct proof_gap gap = {0};
-
 	if (receipt_record_has_failed(o)) {
 		json_put(o, "proven", json_false());
 
@@ -248,15 +269,16 @@ static int emit_facts(struct cli *cli, json_t *o)
 		return failed ? failed : CLI_EXIT_CHECK_FAILED;
 	}
 	/* A proven status implies that the ballot was accepted. */
-	if (!receipt_record_gap(&gap, o) && !json_object_get(o, "ballots") &&
+	if (!gap->why.text[0] && !receipt_record_gap(gap, o) &&
+	    !json_object_get(o, "ballots") &&
 	    json_is_null(json_object_get(o, "result")))
 		gap_certified(
-			&gap,
+			gap,
 			"fetch the receipt again with `receipt get` after "
 			"the next checkpoint",
 			"the receipt does not show whether the "
 			"transaction succeeded");
-	return verdict_emit(cli, o, show_facts, &gap);
+	return verdict_emit(cli, o, show_facts, gap);
 }
 
 /* A receipt's file names its transaction in the clear: it must be the one that
@@ -286,8 +308,9 @@ static bool is_id(const char *word)
 
 /* Replace a page that the web app saved by the receipt file inside it
  * (src/web/offline/enclosure.js). Other input is unchanged. An error frees
- * *data. */
-static enum err unwrap_page(uint8_t **data, size_t *size, struct err_text *text)
+ * *data. The caller owns the page's *proposals. */
+static enum err unwrap_page(uint8_t **data, size_t *size, json_t **proposals,
+			    struct err_text *text)
 {
 	static const char SLOT[] = "type=\"application/json\" id=\"enclosed\">";
 	const uint8_t *slot = memmem(*data, *size, SLOT, strlen(SLOT));
@@ -306,6 +329,7 @@ static enum err unwrap_page(uint8_t **data, size_t *size, struct err_text *text)
 			json_loadb((const char *)json.data, json.size, 0, NULL);
 	free(*data);
 	*data = (uint8_t *)json_dumps(json_object_get(enclosure, "file"), 0);
+	*proposals = json_incref(json_object_get(enclosure, "proposals"));
 	json_decref(enclosure);
 	if (!*data)
 		return err_set(text, ERR_MALFORMED,
@@ -317,12 +341,11 @@ static enum err unwrap_page(uint8_t **data, size_t *size, struct err_text *text)
 static int cmd_RECEIPT_VERIFY(struct cli *cli)
 {
 	struct err_text text = {""};
-	struct receipt_facts facts;
+	struct verification v = {0};
 	struct receipt *receipt = mem_alloc(sizeof(*receipt));
 	struct epoch_proofs epochs = {NULL, 0};
 	struct bytes raw = {NULL, 0};
-	json_t *o = NULL, *file = NULL;
-	struct hash genesis;
+	json_t *file = NULL;
 	struct arena arena;
 	uint8_t *data;
 	size_t size;
@@ -333,12 +356,12 @@ static int cmd_RECEIPT_VERIFY(struct cli *cli)
 			    "expected a receipt, not a transaction id; fetch "
 			    "the receipt with receipt get");
 	if (!e)
-		e = cli_known_network(cli, &genesis, &text);
+		e = cli_known_network(cli, &v.genesis, &text);
 	arena_init(&arena, INPUT_ARENA_MAX);
 	if (!e)
 		e = input_load(cli->words[0], &data, &size, &text);
 	if (!e)
-		e = unwrap_page(&data, &size, &text);
+		e = unwrap_page(&data, &size, &v.proposals, &text);
 	if (!e) {
 		file = json_loadb((const char *)data, size, 0, NULL);
 		e = input_unpack_from(cli->words[0], data, size, "receipt",
@@ -349,26 +372,26 @@ static int cmd_RECEIPT_VERIFY(struct cli *cli)
 	if (!e) {
 		e = receipt_read(receipt, &arena, raw, &text);
 		if (!e)
-			e = receipt_verify(&facts, receipt, &epochs, &genesis,
-					   &text);
+			e = receipt_verify(&v.facts, receipt, &epochs,
+					   &v.genesis, &text);
 		if (!e)
-			e = check_named(file, &facts.tx, &text);
+			e = check_named(file, &v.facts.tx, &text);
 		if (e)
 			e = ERR_CHECK_FAILED;
 	}
 	if (!e) {
-		o = facts_value(&facts);
-		e = put_content(cli, o, &arena, &genesis, receipt->tx, &facts,
-				&text);
+		v.report = facts_value(&v.facts);
+		e = put_content(cli, &v, &arena, receipt->tx, &text);
 	}
 	arena_fini(&arena);
 	epochs_free(&epochs);
 	free((void *)(uintptr_t)raw.data);
 	json_decref(file);
+	json_decref(v.proposals);
 	free(receipt);
 	if (!e)
-		return emit_facts(cli, o);
-	json_decref(o);
+		return emit_facts(cli, v.report, &v.gap);
+	json_decref(v.report);
 	return cli_fail_code(cli, e, text.text);
 }
 
@@ -427,12 +450,12 @@ const struct cli_command COMMAND_RECEIPT_VERIFY = {
 	.arguments_max = 1,
 	.arguments = "FILE|-",
 	.doc = "Verify a transaction receipt",
-	.details = "FILE can also be a receipt page saved by the web app. "
-		   "Exits with 6 if the receipt is invalid, or if a given "
-		   "record does not show that its ballots were counted or "
-		   "replaced. Works offline. With --node and no record, it "
-		   "also reports a ballot that the node lacks, without "
-		   "changing the exit code.",
+	.details =
+		"FILE can also be a receipt page saved by the web app. "
+		"Offline, a receipt proves that the transaction was finalised, "
+		"and its outcome. With --record or --node, the command also "
+		"proves that each ballot was counted or replaced. Exits with 6 "
+		"if any of this is false or not proven.",
 	.options = VERIFY_OPTIONS,
 	.output = RECEIPT_VERIFY_OUTPUT,
 	.run = cmd_RECEIPT_VERIFY,

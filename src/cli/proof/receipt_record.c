@@ -5,6 +5,7 @@
 #include "cli/governance/hidden_record.h"
 #include "cli/governance/record_download.h"
 #include "cli/governance/signature_report.h"
+#include "cli/proof/receipt_live.h"
 #include "cli/remote/remote.h"
 
 #include <inttypes.h>
@@ -92,25 +93,48 @@ static const char *look_up(struct remote *r, const json_t *status,
 		       : "not-found";
 }
 
-void receipt_node_compare(struct cli *cli, json_t *o,
-			  const struct receipt_facts *facts,
-			  const struct hash *genesis)
+enum err receipt_node_compare(struct cli *cli, json_t *o,
+			      const struct cast_ballots *cast,
+			      const struct hash *genesis, struct proof_gap *gap,
+			      struct err_text *text)
 {
+	struct admin_error error = {
+		.message = "the node is unreachable, is private, or belongs to "
+			   "another network"};
 	struct hash network;
+	json_t *rows = NULL;
 
 	if (!cli->timeout_given)
 		cli->timeout_ms = LOOKUP_MS;
 
-	json_t *status = remote_peek(cli->remote, "node.status", json_object());
+	json_auto_t *status =
+		remote_peek(cli->remote, "node.status", json_object());
 	const bool is_same =
 		json_get_hash(json_object_get(status, "genesis_hash"),
 			      &network) &&
 		hash_equal(&network, genesis);
 
 	json_put(o, "node_report",
-		 json_string(is_same ? look_up(cli->remote, status, facts)
+		 json_string(is_same ? look_up(cli->remote, status, cast->facts)
 				     : "unknown"));
-	json_decref(status);
+	if (is_same &&
+	    !receipt_live_statuses(&rows, cli->remote, cast, genesis,
+				   json_get_number(status, "height"), &error)) {
+		json_put(o, "ballots", rows);
+		return ERR_OK;
+	}
+	/* After a restore, the voter needs the report's advice. */
+	if (error.code == ERR_CHECK_FAILED &&
+	    strcmp(json_get_text(o, "node_report"), "lost") != 0)
+		return err_set(text, error.code, "%s",
+			       admin_error_context(&error));
+	(void)err_set(&gap->why, ERR_NOT_PROVEN,
+		      "the node did not prove that the ballot counts: %s",
+		      error.message);
+	gap->why.hint = "try another node, give --read-as KEY for a private "
+			"site, or give --record for an ended vote; without "
+			"--node, only the ballot's acceptance is checked";
+	return ERR_OK;
 }
 
 static void show_node_report(const char *report)
@@ -125,9 +149,6 @@ static void show_node_report(const char *report)
 	if (strcmp(report, "not-found") == 0)
 		puts("the node cannot find this ballot: it is missing, unless "
 		     "the node is behind or has pruned its block");
-	else if (strcmp(report, "unknown") == 0)
-		puts("could not check whether the node still has this ballot; "
-		     "a private site may need --read-as KEY");
 	puts("to check that a ballot is in the result of an ended vote, add "
 	     "--record with the file from `tally --save-record`");
 }
@@ -185,7 +206,9 @@ void receipt_record_show(const json_t *o)
 {
 	const json_t *rows = json_object_get(o, "ballots");
 
-	if (!rows && json_object_get(json_object_get(o, "content"), "ballots"))
+	if ((!rows || (json_object_get(o, "node_report") &&
+		       !json_get_flag(o, "proven"))) &&
+	    json_object_get(json_object_get(o, "content"), "ballots"))
 		show_node_report(json_get_text(o, "node_report"));
 	for (size_t i = 0; i < json_array_size(rows); i++) {
 		const json_t *row = json_array_get(rows, i);
@@ -205,7 +228,7 @@ void receipt_record_show(const json_t *o)
 			       ? "(warning: not proven)"
 			       : show_mark(is_good(row)));
 	}
-	if (!rows)
+	if (!json_object_get(o, "signatures"))
 		return;
 	signature_report_show_warnings(o);
 	record_show_height(json_get_text(o, "record_height"));

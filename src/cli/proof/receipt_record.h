@@ -11,10 +11,14 @@ MUST_USE enum err receipt_record_compare(struct cli *cli, json_t *o,
 					 const struct cast_ballots *cast,
 					 const struct hash *genesis,
 					 struct err_text *text);
-/* Add the unproven `node_report`: found, lost, not-found or unknown. */
-void receipt_node_compare(struct cli *cli, json_t *o,
-			  const struct receipt_facts *facts,
-			  const struct hash *genesis);
+/* Add `ballots` from the remote node's proven state, or else set *gap. Also add
+ * the unproven `node_report`: found, lost, not-found or unknown. A false proof
+ * is ERR_CHECK_FAILED. */
+MUST_USE enum err receipt_node_compare(struct cli *cli, json_t *o,
+				       const struct cast_ballots *cast,
+				       const struct hash *genesis,
+				       struct proof_gap *gap,
+				       struct err_text *text);
 /* Whether a ballot in `o` is proven not to count. */
 bool receipt_record_has_failed(const json_t *o);
 /* Sets *gap and returns true if a status in `o`, or its record, is not proven.

@@ -38,6 +38,13 @@ enum err remote_ask_raw(struct remote *r, const char *method,
 			const json_t *params, json_t **result,
 			struct admin_error *error) MUST_USE;
 
+/* Add the records with the hex `keys` to the set `records` (admin/proven), all
+ * proven at one checkpoint that covers `min_height`. *time_ms becomes its time,
+ * unless there are no keys. */
+enum err remote_prove(struct remote *r, json_t *records, const json_t *keys,
+		      uint64_t min_height, uint64_t *time_ms,
+		      struct admin_error *error) MUST_USE;
+
 /* Get the genesis hash that the node must have, without contacting it.
  * ERR_NOT_FOUND if none is specified or pinned yet; other errors as for
  * input_genesis(). */

@@ -5,6 +5,7 @@
 #include "admin/methods/state_methods.h"
 #include "admin/proven/compare.h"
 #include "admin/proven/name_filter.h"
+#include "base/clock.h"
 #include "base/hex.h"
 #include "cli/core/network_rules.h"
 
@@ -429,6 +430,57 @@ enum err state_ask(struct remote *r, enum rpc_method_id method, json_t *params,
 		e = check_answer(&c, result);
 	if (!e && method == RPC_MEMBER_GET)
 		remote_unproven(r, c.method, "that no pending act is missing");
+	check_fini(&c);
+	return e;
+}
+
+static enum err read_keys(struct check *c, const json_t *keys)
+{
+	for (;;) {
+		json_object_clear(c->wanted);
+		for (size_t i = 0; i < json_array_size(keys); i++) {
+			const char *key =
+				json_string_value(json_array_get(keys, i));
+
+			if (!json_object_get(c->state.records, key))
+				json_put(c->wanted, key, json_true());
+		}
+		if (json_object_size(c->wanted) == 0)
+			return ERR_OK;
+
+		const enum err e = fetch_wanted(c);
+
+		if (e)
+			return e;
+	}
+}
+
+enum err remote_prove(struct remote *r, json_t *records, const json_t *keys,
+		      uint64_t min_height, uint64_t *time_ms,
+		      struct admin_error *error)
+{
+	struct check c;
+
+	r->until_ms = clock_mono_ms() + r->cli->timeout_ms;
+
+	enum err e = r->caught ? ERR_CHECK_FAILED : trust_begin(r);
+
+	check_init(&c, r, RPC_STATE_PROOF, NULL);
+	c.mixed = true;
+	for (int i = 0; !e && c.mixed && i < MIXED_TRIES; i++) {
+		begin_reading(&c, min_height);
+		e = read_keys(&c, keys);
+	}
+	if (!e && c.mixed)
+		e = admin_error_set(&r->error, ERR_BUSY,
+				    "the state changed while it was read");
+	if (!e && c.proofs > 0) {
+		remote_proven(r, &c.first);
+		*time_ms = c.first.time_ms;
+		json_object_update(records, c.state.records);
+	}
+	if (e)
+		*error = r->error;
 	check_fini(&c);
 	return e;
 }

@@ -36,9 +36,7 @@ void verified_proposal_fini(struct verified_proposal *r)
 	arena_fini(&r->arena);
 }
 
-/* Compute the id from the proposal's contents. Returns false if it differs from
- * the id that the node reports. */
-static bool compute_id(struct verified_proposal *r, const struct hash *genesis)
+static bool derive_id(struct verified_proposal *r, const struct hash *genesis)
 {
 	struct proposal p = {
 		.nonce = json_get_number(r->shown, "nonce"),
@@ -51,16 +49,40 @@ static bool compute_id(struct verified_proposal *r, const struct hash *genesis)
 	r->genesis = *genesis;
 	r->actions.count = 0;
 	if (proposal_actions(r->shown, &r->actions, &r->arena, NULL) ||
-	    !json_get_key(json_object_get(r->shown, "proposer_key"),
-			  &proposer) ||
-	    !json_get_hash(json_object_get(r->shown, "id"), &p.id))
+	    !json_get_key(json_object_get(r->shown, "proposer_key"), &proposer))
 		return false;
 	actions_hash(&p.actions_hash, &r->actions);
 	proposal_text_hash(&p.text_hash,
 			   cli_bytes(json_get_text(r->shown, "title")),
 			   cli_bytes(json_get_text(r->shown, "description")));
 	proposal_compute_id(&r->id, genesis, &proposer, &p);
-	return hash_equal(&r->id, &p.id);
+	return true;
+}
+
+/* Compute the id from the proposal's contents. Returns false if it differs from
+ * the id that the node reports. */
+static bool compute_id(struct verified_proposal *r, const struct hash *genesis)
+{
+	struct hash reported;
+
+	return derive_id(r, genesis) &&
+	       json_get_hash(json_object_get(r->shown, "id"), &reported) &&
+	       hash_equal(&r->id, &reported);
+}
+
+bool verified_proposal_id(struct hash *id, json_t *contents,
+			  const struct hash *genesis)
+{
+	struct verified_proposal r;
+
+	verified_proposal_init(&r, 0);
+	r.shown = json_incref(contents);
+
+	const bool is_valid = derive_id(&r, genesis);
+
+	*id = r.id;
+	verified_proposal_fini(&r);
+	return is_valid;
 }
 
 int verified_proposal_fetch(struct verified_proposal *r, struct cli *cli,

@@ -21,6 +21,11 @@ struct verified_proposal {
 void verified_proposal_init(struct verified_proposal *r, uint32_t number);
 void verified_proposal_fini(struct verified_proposal *r);
 
+/* The id of a proposal with these fields of proposal.get. Prints no error, and
+ * returns false if a field is invalid. */
+bool verified_proposal_id(struct hash *id, json_t *contents,
+			  const struct hash *genesis);
+
 /* Read the proposal from the node, or from a saved result of proposal.get. */
 int verified_proposal_fetch(struct verified_proposal *r, struct cli *cli,
 			    const struct hash *genesis);

@@ -122,7 +122,7 @@ def check_commands(net: Any, url: str, liar: RpcProxy, pruned: RpcProxy) -> None
     expect_in("is verified", plain(net, "chain", "doctor", "--endpoint", url))
     for instead in (None, "0x", "0x" + word(0)):
         pruned.lie = pruning(instead=instead)
-        expect(instead, node.cli(*verify, pruned.url, expect=REFUSED).data["result"], "unchecked")
+        expect(instead, node.cli(*verify, pruned.url, expect=CHECK_FAILED).data["result"], "unchecked")
         expect_in("archive", node.cli(*show, pruned.url, expect=REFUSED).out)
         expect_in("archive", plain(net, "chain", "doctor", "--endpoint", pruned.url,
                                    code=CHECK_FAILED))

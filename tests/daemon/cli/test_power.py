@@ -341,7 +341,7 @@ def check_proofs(net, member, address, tx):
     signer = member("receipt", "verify", receipt).data["account"]
     expect("a receipt proves the key", signer, node.rpc("power.holder", key=signer)["key"])
     for number in "12":
-        member("tally", number, "--save-record", record, "--require-signatures")
+        member("tally", number, "--save-record", record)
         recounted = member("tally", number, "--record", record).data
         expect_in(address[2:].lower().zfill(64), [row["account"] for row in recounted["ballots"]])
         reading = node.rpc("power.get", proposal=int(number))["reading"]
@@ -378,8 +378,9 @@ def check_verification(net, member):
             proxy.lie = lie
             words = ["power", "verify", "1", "--endpoint", proxy.url]
             expect(words, "matches the token" in plain(net, *words, code=code), code == 0)
-            return {row["name"]: row["result"] for row in member(*words, expect=code).data["checks"]
-                    if row["result"] != "matches"}
+            report = member(*words, expect=code).data
+            expect(report, report.get("error", {}).get("name") == "not_proven", report["result"] == "unchecked")
+            return {row["name"]: row["result"] for row in report["checks"] if row["result"] != "matches"}
 
         def refuse(*details):
             def change(_):
@@ -392,11 +393,11 @@ def check_verification(net, member):
                                  CHECK_FAILED), {name: "differs"})
             for change in (refuse("missing trie node"), refuse("execution reverted", 3),
                            lambda _: "0x"):
-                expect(name, results(subject, change, REFUSED), {name: "unchecked"})
+                expect(name, results(subject, change, CHECK_FAILED), {name: "unchecked"})
         for field, value in (("hash", "0x" + "11" * 32), ("timestamp", "0x1")):
             expect(field, results("eth_getBlockByNumber", lambda block, new={field: value}: {
                 **block, **new}, CHECK_FAILED), {"block": "differs"})
-        expect("no block", results("eth_getBlockByNumber", refuse("unknown block"), REFUSED),
+        expect("no block", results("eth_getBlockByNumber", refuse("unknown block"), CHECK_FAILED),
                {"block": "unchecked"})
 
 

@@ -15,6 +15,9 @@
 
 #include "tests/unit/support/suite.h"
 
+/* Above every block of these tests. */
+#define CHECKPOINT_HEIGHT 1000000
+
 #define TRUSTEES 4U
 #define VOTERS	 4U
 #define WAIT_MS	 60000U
@@ -299,6 +302,7 @@ static struct bytes state_record(struct writer *w, struct governance_key key,
 		struct closed_vote closed = *governance_closed(gov(), 1);
 
 		closed.root = *closed_root;
+		closed.ballots = altered.count;
 		closed_record_write(w, &closed);
 	} else {
 		return original;
@@ -374,7 +378,8 @@ static json_t *certified_file(struct hash *genesis)
 	struct secret_key *key = secret_key_from_seed((uint8_t[SEED_BYTES]){1});
 	struct checkpoint_vote signed_vote;
 	struct checkpoint_certificate c = {
-		.checkpoint = {.height = 1, .time_ms = club->time_ms},
+		.checkpoint = {.height = CHECKPOINT_HEIGHT,
+			       .time_ms = club->time_ms},
 		.voters = {{1}},
 		.count = 1,
 		.signatures = &signed_vote.signature};
@@ -399,8 +404,8 @@ static json_t *certified_file(struct hash *genesis)
 	writer_init(&w, room, sizeof(room));
 	checkpoint_certificate_write(&w, &c);
 	json_put(file, "proofs",
-		 json_pack("[{sisoso}]", "height", 1, "certificate",
-			   written(&w), "records", rows));
+		 json_pack("[{sisoso}]", "height", CHECKPOINT_HEIGHT,
+			   "certificate", written(&w), "records", rows));
 	return file;
 }
 
@@ -512,10 +517,10 @@ static void an_ineligible_ballot_is_refused(void **state)
 	altered.b[1].signer = 0;
 	assert_outcome("the ballot of account 1 has another signer");
 	altered.b[1].height = honest.p.snapshot_height - 1;
-	assert_outcome("account 1 was cast before voting opened");
+	assert_outcome("a ballot was cast before voting opened");
 	altered.b[2].tokens = honest.p.rules.vote_min_stake - 1;
 	altered.b[2].reputation = 0;
-	assert_outcome("account 2 lacks the stake or the reputation");
+	assert_outcome("an account lacks the stake or the reputation");
 	altered.b[2].tokens = honest.p.total.power.tokens;
 	assert_outcome("the voters exceed");
 	altered.b[2].reputation = honest.p.total.power.reputation;
