@@ -317,3 +317,13 @@ def check_receipt(file, genesis):
     expect(not reader.data, "trailing data")
     expect(file.get("tx", tx.hex()) == tx.hex(), "the transaction id does not match")
     return tx, headers[0].height, code
+
+
+def without_result(file: dict[str, str], genesis: str) -> dict[str, str]:
+    """Return the receipt of a block's only transaction, as a node serves it before the next checkpoint."""
+    digits = file["receipt"]
+    # The result flag, code 0, and leaf index 0 of one result.
+    end = digits.rindex("01" + "00" * 4 + "00" * 8 + "00" * 7 + "0100")
+    early = {**file, "receipt": digits[:end] + "00"}
+    assert check_receipt(early, bytes.fromhex(genesis))[2] is None
+    return early

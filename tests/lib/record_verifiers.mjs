@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { provenVoters } from "../../src/web/meeting/voters.js";
 import { readClosed } from "../../src/web/protocol/closed-ballots.js";
 import { Refusal } from "../../src/web/protocol/errors.js";
-import { checkElectionResult, connect, provenElection, provenMinutes, provenProposal, provenText, voteRecord }
+import { checkElectionResult, checkVoteRecord, connect, provenElection, provenMinutes, provenProposal, provenText, voteRecord }
 	from "../../src/web/protocol/index.js";
 import { StateReader } from "../../src/web/protocol/state.js";
 
@@ -66,13 +66,14 @@ function mockNode({ file, proposal, earlier }) {
 const displayed = ({ type, state, privacy, ratifies, election, tally, review }) =>
 	({ type, state, privacy, ratifies, election, tally, review });
 
-/** @param {number} number */
-async function library(number) {
-	const { count, signatures, binding, vote } = await voteRecord(client, number);
-	const isComplete = binding.ballots_with_id === count && signatures.signed_ballots === count &&
-		signatures.signed_delegations === signatures.delegations;
-	return isComplete ? { ...displayed(vote), text: [vote.title, vote.description, vote.actions], binding } : "warns";
-}
+/** @param {ReturnType<typeof checkVoteRecord>} checking */
+const reported = (checking) => checking.then(
+	({ binding, vote }) => ({ ...displayed(vote), text: [vote.title, vote.description, vote.actions], binding }),
+	(error) => {
+		if (error.name === "not_proven" && error.record)
+			return "warns";
+		throw error;
+	});
 
 /** @param {unknown} value */
 const asJson = (value) => JSON.stringify(value, (_, each) => typeof each === "bigint" ? `${each}` : each);
@@ -118,9 +119,10 @@ function verdictOf(forgery, verify) {
 const results = [];
 for (const forgery of JSON.parse(readFileSync(process.argv[2], "utf8"))) {
 	const { proposal: { proposal: number, id }, result, meeting } = forgery;
-	const record = await verdictOf(forgery, () => library(number));
+	const record = await verdictOf(forgery, () => reported(voteRecord(client, number)));
 	results.push({
 		library: record,
+		file: await verdictOf(forgery, () => reported(checkVoteRecord(forgery.file, client.genesisHash))),
 		// The button calls the library, so it cannot pass where the library fails.
 		minutes: record === "fails" ? record : await verdictOf(forgery, () => minutes(number, result)),
 		text: await verdictOf(forgery, () => text(number, id)),

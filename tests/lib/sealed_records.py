@@ -61,10 +61,10 @@ def large_vote(context: Context, ballots: int) -> Iterator[Network]:
         yield net
 
 
-def save(node: Any, number: int, path: pathlib.Path, net: Network | None = None) -> list[str]:
-    """Save the record, and return the arguments that verify it without a node."""
+def save(node: Any, number: int, path: pathlib.Path, net: Network | None = None, code: int = 0) -> list[str]:
+    """Save the record, and return the arguments that verify it without a node. `code` is 6 if it is not proven."""
     (net or node.network).cli("--socket", node.socket, "tally", str(number), "--save-record",
-                              str(path), expect=0, timeout=900)
+                              str(path), expect=code, timeout=900)
     return ["--socket", f"{path}.none", "tally", str(number), "--record", str(path),
             "--genesis-hash", node.rpc("node.status")["genesis_hash"]]
 
@@ -79,7 +79,7 @@ def compare_library(net: Network, number: int, path: pathlib.Path) -> None:
         console.log(JSON.stringify(await voteRecord(client, {number})));"""))
     path.write_text(json.dumps(found["file"]))
     assert found["signatures"] == net.cli(
-        "tally", str(number), "--record", str(path), "--require-signatures",
+        "tally", str(number), "--record", str(path),
         "--genesis-hash", status["genesis_hash"], expect=0).data["signatures"]
 
 

@@ -1,14 +1,15 @@
-// Script of the offline receipt page. It verifies a receipt and shows the
-// result.
+// Script of the offline receipt page. It verifies a receipt or a vote record, and
+// shows the result.
 import { decodeActions } from "../protocol/actions.js";
 import { ballotKind, byPreference } from "../protocol/ballot-kind.js";
-import { CheckFailed, demand } from "../protocol/errors.js";
+import { CheckFailed } from "../protocol/errors.js";
 import { fingerprint } from "../protocol/network.js";
-import { idsHash, proposalId } from "../protocol/proposal.js";
-import { checkReceipt, FILE_MAX }
-	from "../protocol/receipt.js";
+import { checkReceipt } from "../protocol/receipt.js";
+import { examineRecord } from "../protocol/record-file.js";
 import { voterOf } from "../protocol/tx.js";
-import { parseEnclosure, readReceiptFile } from "./enclosure.js";
+import { byId, definitions, element, exactly, field, moment, rows, votedText, word } from "./elements.js";
+import { parseEnclosure, readEvidence, signedTexts } from "./enclosure.js";
+import { describeRecord, recordVerdict } from "./record.js";
 import { WORDS } from "./words.js";
 
 /** @import { Election } from "../protocol/election.js" */
@@ -18,29 +19,16 @@ import { WORDS } from "./words.js";
 /** @import { Enclosure } from "./enclosure.js" */
 
 /**
- * The state of one verification. It is in progress until `proven` or `error`
- * is set.
- * @typedef {{steps: string[], proposals: Content[], proven?: Proven,
- *   error?: unknown}} Check
+ * The state of one verification. It is in progress until `proven`, `record` or `error`
+ * is set. `texts` has the signed text of each ballot.
+ * @typedef {{steps: string[], texts: (Content | undefined)[], proven?: Proven,
+ *   record?: import("./record.js").Examined, error?: unknown}} Check
  */
 
 const FINGERPRINT_DIGITS = 32;
 
 /** @type {Check | null} */
 let current = null;
-
-/** @param {string} id */
-const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
-/** @param {string} id */
-const field = (id) => /** @type {HTMLInputElement} */ (byId(id));
-/** @param {string} key */
-const word = (key) => WORDS[field("language").value][key];
-
-/** @param {string} tag @param {string} text @param {object} [properties] */
-function element(tag, text, properties) {
-	return Object.assign(document.createElement(tag), { textContent: text },
-		properties);
-}
 
 /** @param {string} id @param {string} key @param {string} [tone] */
 function say(id, key, tone = "") {
@@ -51,30 +39,13 @@ function say(id, key, tone = "") {
 	byId(id).className = tone;
 }
 
-/** @param {Record<string, unknown>} values By text key. Empty ones are omitted. */
-function rows(values) {
-	return Object.entries(values).filter(([, value]) => value)
-		.flatMap(([key, value]) => [element("dt", word(key)),
-			element("dd", String(value), { dir: "auto" })]);
-}
-
-/** @param {Content} content @param {string} genesisHash */
-function idOrNothing(content, genesisHash) {
+/** @param {Content} content */
+function actionsOf(content) {
 	try {
-		return proposalId(content, genesisHash);
-	} catch {
-		return "";
-	}
-}
-
-/** @param {Content | undefined} content @returns {Election | undefined} */
-function electionOf(content) {
-	try {
-		return /** @type {any} */ (decodeActions(content?.actions_layout ?? "")
-			.find(({ kind }) => kind === "election"));
+		return decodeActions(content.actions_layout);
 	} catch {
 		// The receipt is valid even if this page cannot decode the actions.
-		return undefined;
+		return null;
 	}
 }
 
@@ -94,63 +65,44 @@ function choiceRows({ choice, marks }, election) {
 	return [element("dt", word(isTicked ? "ticked" : kind)), ...lines];
 }
 
-/** @param {Ballot} ballot @param {Map<unknown, Content>} proposals By id. */
-function describeBallot(ballot, proposals) {
+/** @param {Ballot} ballot @param {Content | undefined} content */
+function describeBallot(ballot, content) {
 	const { proposal, reason, id } = ballot;
-	const content = proposals.get(id);
-	const list = element("dl", "");
-	list.append(...rows({ proposal, subject: content?.title }),
-		...choiceRows(ballot, electionOf(content)),
-		...rows({ voterIndex: ballot.hidden && `${voterOf(ballot)}`, reason, proposalId: content ? "" : id }));
-	if (!content?.description)
-		return [list];
-	const text = element("details", "");
-	text.append(element("summary", word("text")),
-		element("p", content.description, { dir: "auto" }));
-	return [list, text];
-}
-
-/**
- * Describes a vote. An `ids_hash` authenticates either all enclosed texts or
- * none of them.
- * @param {Vote} vote @param {Content[]} enclosed @param {string} genesisHash
- */
-function describeVote({ ballots, ids_hash }, enclosed, genesisHash) {
-	const ids = enclosed.map((content) => idOrNothing(content, genesisHash));
-	const proposals = new Map(ids.map((id, i) => [id, enclosed[i]]));
-	const areNamed = ids.length === ballots.length && ids.every(Boolean) &&
-		idsHash(ids) === ids_hash;
-	const parts = ballots.flatMap((ballot, i) =>
-		describeBallot(areNamed ? { ...ballot, id: ids[i] } : ballot, proposals));
-	if (!ids_hash || areNamed)
-		return parts;
-	const list = element("dl", "");
-	list.append(...rows({ idsHash: ids_hash }));
-	return [...parts, list];
-}
-
-/** @param {Proven} proven @param {Content[]} enclosed */
-function describePayload({ payload, genesisHash }, enclosed) {
-	if (!payload)
-		return [element("p", word("unknownPayload"))];
-	if (!payload.vote) {
-		const json = JSON.stringify(payload, (_, value) =>
-			typeof value === "bigint" ? String(value) : value, 2);
-		return [element("p", word("noBallot")), element("pre", json)];
-	}
+	const actions = content && actionsOf(content);
+	const election = /** @type {any} */ (actions?.find(({ kind }) => kind === "election"));
 	return [
-		...describeVote(payload.vote, enclosed, genesisHash),
-		element("p", word("replaceable")),
+		definitions(...rows({ proposal, subject: content?.title }), ...choiceRows(ballot, election),
+			...rows({ voterIndex: ballot.hidden && `${voterOf(ballot)}`, reason, proposalId: content ? "" : id })),
+		...content ? votedText(content.description, actions ?? null) : [],
 	];
 }
 
-/** @param {Proven} proven @param {Content[]} proposals */
-function showProven(proven, proposals) {
-	byId("content").replaceChildren(...describePayload(proven, proposals));
-	byId("fingerprint").textContent = fingerprint(proven.genesisHash);
+/** @param {Vote} vote @param {Check["texts"]} texts */
+const describeVote = ({ ballots, ids_hash }, texts) => [
+	...ballots.flatMap((ballot, i) => describeBallot(ballot, texts[i])),
+	...ids_hash && !texts.every(Boolean) ? [definitions(...rows({ idsHash: ids_hash }))] : [],
+];
+
+/** @param {Proven} proven @param {Check["texts"]} texts */
+function describePayload({ payload }, texts) {
+	if (!payload)
+		return [element("p", word("unknownPayload"))];
+	if (!payload.vote)
+		return [element("p", word("noBallot")), element("pre", exactly(payload))];
+	return [...describeVote(payload.vote, texts), element("p", word("replaceable"))];
+}
+
+/** @param {import("./record.js").Examined} record */
+function showRecord(record) {
+	byId("content").replaceChildren(...describeRecord(record));
+	byId("details").replaceChildren(...rows({ time: moment(record.time_ms), proposalId: record.vote.id }));
+}
+
+/** @param {Proven} proven @param {Check["texts"]} texts */
+function showProven(proven, texts) {
+	byId("content").replaceChildren(...describePayload(proven, texts));
 	byId("details").replaceChildren(...rows({
-		time: new Date(proven.time_ms).toLocaleString(field("language").value,
-			{ dateStyle: "long", timeStyle: "long" }),
+		time: moment(proven.time_ms),
 		errorCode: proven.code,
 		account: proven.account,
 		chainId: proven.chainId,
@@ -172,15 +124,18 @@ function compareFingerprint(genesisHash) {
 }
 
 /** @param {Check} check @returns {[word: string, tone?: string]} */
-function verdictOf({ proven, error }) {
+function verdictOf({ proven, record, error }) {
+	if (error instanceof CheckFailed)
+		return [error.step === "record" ? "invalidRecord" : "invalid", "bad"];
 	if (error)
-		return [error instanceof CheckFailed ? "invalid" : "unreadable", "bad"];
-	if (!proven)
-		return ["checking"];
-	if (compareFingerprint(proven.genesisHash)[0] === "otherNetwork")
+		return ["unreadable", "bad"];
+	const genesisHash = (proven ?? record)?.genesisHash;
+	if (genesisHash && compareFingerprint(genesisHash)[0] === "otherNetwork")
 		return ["otherNetwork", "bad"];
+	if (!proven)
+		return record ? recordVerdict(record) : ["checking"];
 	if (proven.code === null)
-		return ["recorded"];
+		return ["recorded", "warn"];
 	if (proven.code)
 		return ["refused", "bad"];
 	if (proven.payload?.vote?.ballots.some(({ hidden }) => hidden))
@@ -193,7 +148,7 @@ function showSteps({ steps, error }) {
 	const items = steps.map((step) => element("li", `${word(step)} ✓`));
 	if (error instanceof Error) {
 		const what = error instanceof CheckFailed ?
-			`${word("failed")} ${word(error.step)}` : word("unreadable");
+			`${word("failed")} ${word(error.step === "proposal" ? "signedText" : error.step)}` : word("unreadable");
 		const item = element("li", what, { className: "bad" });
 		item.append(element("p", error.message, { lang: "en" }));
 		items.push(item);
@@ -211,11 +166,17 @@ function render() {
 		return;
 	say("verdict", ...verdictOf(current));
 	showSteps(current);
-	byId("proven").hidden = !current.proven;
-	if (current.proven) {
-		showProven(current.proven, current.proposals);
-		say("match", ...compareFingerprint(current.proven.genesisHash));
-	}
+	const { proven, record, texts } = current;
+	const genesisHash = (proven ?? record)?.genesisHash;
+	byId("proven").hidden = !genesisHash;
+	if (!genesisHash)
+		return;
+	if (proven)
+		showProven(proven, texts);
+	if (record)
+		showRecord(record);
+	byId("fingerprint").textContent = fingerprint(genesisHash);
+	say("match", ...compareFingerprint(genesisHash));
 }
 
 /** @param {readonly unknown[]} wishes Language tags, the best first. */
@@ -224,28 +185,26 @@ function chooseLanguage(wishes) {
 		.find((lang) => lang in WORDS) ?? "en";
 }
 
-/** @param {() => Enclosure | Promise<Enclosure>} load */
+/** @param {() => Enclosure | ReturnType<typeof readEvidence>} load */
 async function examine(load) {
 	/** @type {Check} */
-	const check = { steps: [], proposals: [] };
+	const check = { steps: [], texts: [] };
 	current = check;
 	render();
 	scrollTo(0, 0);
 	try {
-		const { file, proposals = [] } = await load();
-		check.proposals = proposals;
-		check.proven = await checkReceipt(file, null,
-			(step) => check.steps.push(step));
+		const evidence = await load();
+		if ("record" in evidence) {
+			check.record = await examineRecord(evidence.record, null);
+		} else {
+			const proven = await checkReceipt(evidence.file, null, (step) => check.steps.push(step));
+			check.texts = signedTexts(proven, evidence.proposals ?? []);
+			check.proven = proven;
+		}
 	} catch (error) {
 		check.error = error;
 	}
 	render();
-}
-
-/** @param {Blob} file @returns {Promise<Enclosure>} */
-async function readFile(file) {
-	demand(file.size <= FILE_MAX, "the file is too large for a receipt");
-	return readReceiptFile(new Uint8Array(await file.arrayBuffer()));
 }
 
 function start() {
@@ -255,12 +214,12 @@ function start() {
 	field("file").onchange = () => {
 		const file = field("file").files?.[0];
 		if (file)
-			examine(() => readFile(file));
+			examine(() => readEvidence(file));
 	};
 	field("pasted").oninput = () => {
 		const text = field("pasted").value;
 		if (text)
-			examine(() => readFile(new Blob([text])));
+			examine(() => readEvidence(new Blob([text])));
 	};
 	render();
 	byId("inert").hidden = true;

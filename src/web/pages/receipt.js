@@ -1,16 +1,17 @@
 // Receipt page. It verifies a receipt in the browser: #/receipt/TX,
-// #/receipt/PROPOSAL/ACCOUNT, or a file.
+// #/receipt/PROPOSAL/ACCOUNT, or a file, which can also be a vote record.
 import { loadBallotStatus } from "../lib/cast-ballots.js";
 import { download, fill, focusOn, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { HIDDEN } from "../lib/hidden.js";
 import { Mistake } from "../lib/mistake.js";
+import { failedImport } from "../lib/on-demand.js";
 import { reload } from "../lib/route.js";
 import { ask, findMember, noneIf, session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
 import { areSameMarks, loadSealed, proveText, readProposal } from "../lib/voting.js";
 import { language, t } from "../lib/words.js";
-import { readReceiptFile } from "../offline/enclosure.js";
+import { readEvidence, signedTexts } from "../offline/enclosure.js";
 import { receiptPage } from "../offline/save.js";
 import { ballotLines } from "../parts/ballot.js";
 import {
@@ -24,8 +25,9 @@ import {
 	row,
 } from "../parts/basics.js";
 import { field, form, submit } from "../parts/form.js";
+import { recountCommand } from "../parts/publish.js";
 import { isEncodingError } from "../protocol/bytes.js";
-import { CheckFailed, Refusal } from "../protocol/errors.js";
+import { CheckFailed, isRefusal, Refusal } from "../protocol/errors.js";
 import { idsHash } from "../protocol/proposal.js";
 import { isPendingNonce, provenPendingAccount, provenPendingIndex } from "../protocol/pending-key.js";
 import { provenAccount } from "../protocol/proven.js";
@@ -268,34 +270,36 @@ function fromFile() {
 				const chosen = chooser.files?.[0];
 				fill(result);
 				if (!chosen) throw new Mistake("form.file", {}, chooser);
-				const bytes = new Uint8Array(await chosen.arrayBuffer());
-				const receipt = await check(bytes).catch((error) => {
-					if (isEncodingError(error)) throw error;
-				});
-				focusOn(
-					fill(
-						result,
-						receipt
-							? await show(receipt)
-							: notice(
-									"bad loud",
-									h("strong", "", t("receipt.false")),
-								),
-					),
-				);
+				focusOn(fill(result, await showFile(chosen)));
 			},
 		),
 		result,
 	];
 }
 
-/** @param {Uint8Array} bytes */
-async function check(bytes) {
-	const { file } = readReceiptFile(bytes);
-	return {
-		file,
-		proven: await checkReceipt(file, session.client.genesisHash),
-	};
+/** Returns null for an error that means that the file is invalid. @param {unknown} error */
+function noneIfInvalid(error) {
+	if (error instanceof Refusal && (isEncodingError(error) || !isRefusal(error, "check_failed", "malformed"))) throw error;
+	return null;
+}
+
+/** @param {import("../offline/enclosure.js").Enclosure} enclosure */
+async function check({ file, proposals = [] }) {
+	const proven = await checkReceipt(file, session.client.genesisHash);
+	signedTexts(proven, proposals);
+	return { file, proven };
+}
+
+/** @param {Blob} chosen */
+async function showFile(chosen) {
+	const invalid = notice("bad loud", h("strong", "", t("receipt.false")));
+	const evidence = await readEvidence(chosen).catch(noneIfInvalid);
+	if (evidence && "record" in evidence) {
+		const { showRecordFile } = await import("../parts/record-check.js").catch(failedImport);
+		return (await showRecordFile(evidence.record, recountCommand).catch(noneIfInvalid)) ?? invalid;
+	}
+	const receipt = evidence && (await check(evidence).catch(noneIfInvalid));
+	return receipt ? show(receipt) : invalid;
 }
 
 /** @param {Route} route */

@@ -47,6 +47,7 @@ WEB_FILES += \
 	src/web/protocol/protobuf.js \
 	src/web/protocol/proven.js \
 	src/web/protocol/receipt.js \
+	src/web/protocol/record-file.js \
 	src/web/protocol/records.js \
 	src/web/protocol/safe-batch.js \
 	src/web/protocol/safe-grant.js \
@@ -66,6 +67,7 @@ WEB_FILES += \
 	src/web/protocol/vault-records.js \
 	src/web/protocol/vote-binding.js \
 	src/web/protocol/vote-record.js \
+	src/web/protocol/vote-relations.js \
 	src/web/protocol/vote-signatures.js \
 	src/web/protocol/wallet-link.js \
 	src/web/protocol/wallet.js

@@ -25,13 +25,11 @@ import { fetchSignatures, hasContents, SignatureCheck } from "./vote-signatures.
  * @property {boolean} [unordered] With `unproven`: the counted ballot is signed, but is older unless it follows a restore.
  */
 
-const VETOED = 9;
-/** The reasons for which a passed proposal expires. */
-const NOT_CARRIED_OUT = [10, 11, 23];
+/** The reasons for which a passed proposal is cancelled or expires. @type {Record<string, number[]>} */
+const AFTER_PASSING = { cancelled: [9, 24], expired: [10, 11, 23] };
 
-/** @param {ProposalRecord} vote */
-export const hasNoResult = ({ state, reason_code }) =>
-	state === "cancelled" ? reason_code !== VETOED : state === "expired" && !NOT_CARRIED_OUT.includes(reason_code);
+/** SPEC proofs 6.9. @param {Pick<ProposalRecord, "state" | "reason_code">} vote */
+export const hasNoResult = ({ state, reason_code }) => state in AFTER_PASSING && !AFTER_PASSING[state].includes(reason_code);
 
 /** A restore frees nonces and heights, so they do not identify a ballot.
  * @param {CastBallot} cast @param {Held} held */

@@ -8,6 +8,18 @@ import { recordKey } from "./records.js";
 /** @import { Client } from "./client.js" */
 /** @typedef {ReturnType<typeof import("./records.js").decodeClosed>} Closed */
 
+/** Adds unverified rows to the tree, and returns copies without further fields.
+ * @param {TreeStream} tree @param {number} proposal @param {{key: string, value: string}[]} rows */
+export function addClosed(tree, proposal, rows) {
+	const prefixes = [..."BC"].map((letter) => toHex(recordKey(letter, proposal)));
+	return rows.map((row) => {
+		const name = fromHex(row?.key, 9);
+		demand(prefixes.includes(toHex(name.subarray(0, 5))), "a record is not a ballot or a delegation of this vote");
+		tree.add(name, fromHex(row.value));
+		return { key: row.key, value: row.value };
+	});
+}
+
 /**
  * SPEC proofs 5.
  * @param {Client} client
@@ -18,18 +30,12 @@ export async function readClosed(client, proposal, vote) {
 	/** @type {{key: string, value: string}[]} */
 	const rows = [];
 	const tree = new TreeStream();
-	const prefixes = [..."BC"].map((letter) => toHex(recordKey(letter, proposal)));
 	const params = { proposal, cursor: null };
 	do {
 		const page = await persist(client.patienceMs,
 			() => request(client.access, "state.closed", params));
 		demand(page.records?.length, "ballots are missing");
-		for (const { key, value } of page.records) {
-			const name = fromHex(key, 9);
-			demand(prefixes.includes(toHex(name.subarray(0, 5))), "a record is not a ballot or a delegation of this vote");
-			tree.add(name, fromHex(value));
-			rows.push({ key, value });
-		}
+		rows.push(...addClosed(tree, proposal, [...page.records]));
 		params.cursor = page.cursor;
 	} while (params.cursor && rows.length < vote.ballots + vote.carried);
 	demand(equal(tree.root(), vote.root),

@@ -23,6 +23,7 @@ export { sealBallots } from "./privacy.js";
 export { CHOICES, proposalId, TYPES } from "./proposal.js";
 export * from "./proven.js";
 export { castBallots, checkReceipt, parseReceiptFile } from "./receipt.js";
+export { checkVoteRecord } from "./record-file.js";
 export { recordKey } from "./records.js";
 export { BatchRefused, importSafeBatch } from "./safe-batch.js";
 export { addSignature, safeOwners, signAsOwner } from "./safe-grant.js";

@@ -7,7 +7,7 @@ import { CheckFailed, decodeVerified, Refusal } from "./errors.js";
 import { notePrivacy } from "./privacy.js";
 import { contentOf, proposalId } from "./proposal.js";
 import { decodeAccount, decodeBallot, decodeCouncilAct, decodeProposal,
-	decodeRegisterAct, decodeText, decodeThresholds, readHiddenProgress, recordKey } from "./records.js";
+	decodeRegisterAct, decodeText, decodeThresholds, mayHaveSets, readHiddenProgress, recordKey } from "./records.js";
 import { readReview } from "./review.js";
 import { tallyOf } from "./tally.js";
 
@@ -48,10 +48,10 @@ export async function provenProposal(client, number, minHeight, streamed) {
 /** The sets are fixed when voting opens, so any later checkpoint will do.
  * @param {Client} client @param {number} number
  * @param {import("./records.js").ProposalRecord} proposal @param {Integer} height */
-async function furtherSets(client, number, { id, snapshot_height, type, action_count, conditions }, height) {
-	if (["standard", "emergency"].includes(type) || !(action_count || conditions.is_protected))
+async function furtherSets(client, number, proposal, height) {
+	if (!mayHaveSets(proposal))
 		return [];
-	const vote = `${number} ${id} ${snapshot_height}`;
+	const vote = `${number} ${proposal.id} ${proposal.snapshot_height}`;
 	const [record] = client.provenSets.get(vote) ??
 		(await client.state.read([recordKey("1", number)], height)).records;
 	client.provenSets.set(vote, [record]);
@@ -86,7 +86,7 @@ async function retiredText(client, number) {
 
 /**
  * Checks that a text gives the id that voters sign: SPEC proofs 6.13.
- * @param {Client} client
+ * @param {Pick<Client, "genesisHash">} client
  * @param {import("./records.js").ProposalRecord} proposal
  * @param {{title: string, description: string, actions_layout: string}} text
  * @param {import("./bytes.js").Bytes | null | undefined} proposer The record `A`.

@@ -109,6 +109,10 @@ export function decodeThresholds(record) {
 	return decodeAll(record, (reader) => Array.from({ length: reader.u8() }, () => readThresholds(reader)));
 }
 
+/** Whether a vote can have that record. @param {ProposalRecord} proposal */
+export const mayHaveSets = ({ type, action_count, conditions }) =>
+	!["standard", "emergency"].includes(type) && Boolean(action_count || conditions.is_protected);
+
 /** SPEC hidden-votes 6.1. `unopened` is the sum of the ballots that are still encrypted.
  * @param {Reader} reader */
 function readHidden(reader) {

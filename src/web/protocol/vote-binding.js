@@ -1,5 +1,6 @@
 // The checks that tie a certified vote to its ballots and to the genesis: SPEC proofs 6.2, 6.9 and 6.13.
 // src/admin/proven/recount_binding.c and recount_outcome.c have the same rules.
+import { hasNoResult } from "./ballot-status.js";
 import { fromHex, Reader, toHex } from "./bytes.js";
 import { demand } from "./errors.js";
 import { decodeBallot } from "./records.js";
@@ -17,11 +18,9 @@ const [NO_POWER, BELOW_QUORUM, BELOW_FLOOR, NOT_APPROVED] = [1, 2, 3, 4];
 const NO_WINNER = [NO_POWER, BELOW_QUORUM, BELOW_FLOOR, NOT_APPROVED, 12, 19];
 const [NO_KEY, NOT_DECRYPTED, ROLL_DOUBLED, READING_LOST] = [13, 14, 17, 22];
 const WITH_FLOOR = ["quadratic", "reputation-weighted"];
-/** The reasons for which a passed proposal is cancelled or expires. @type {Record<string, number[]>} */
-const AFTER_PASSING = { cancelled: [9, 24], expired: [10, 11, 23] };
 
 /** SPEC governance 6. @param {bigint} stake */
-function quadratic(stake) {
+export function quadratic(stake) {
 	const square = stake << 40n;
 	let root = square;
 	for (let next = (root + 1n) / 2n; next < root; next = (root + square / root) / 2n)
@@ -64,7 +63,7 @@ function addUp(vote, closed, oneVoteEach) {
 
 /** A secret ballot has no choice, so only the sum over all choices is compared.
  * @param {ProposalRecord} vote @param {Record<string, bigint[]>} sums */
-function checkSums({ own, carried, unopened, privacy, electorate }, sums) {
+function checkSums({ own, carried, unopened, privacy }, sums) {
 	/** @param {Power & {voters: number}} direct @param {Power} delegated */
 	const row = (direct, delegated) =>
 		[BigInt(direct.voters), ...UNITS.map((unit) => direct[unit]), ...UNITS.map((unit) => delegated[unit])];
@@ -75,7 +74,6 @@ function checkSums({ own, carried, unopened, privacy, electorate }, sums) {
 		unopened ? row(unopened.own, unopened.carried) : Array(7).fill(0n)];
 	demand(privacy === "secret" ? `${total(found).slice(0, 2)},0` === `${total(certified).slice(0, 2)},${total(certified)[4]}` :
 		`${found}` === `${certified}`, "the ballots do not add up to the certified tally");
-	demand(total(found)[1] <= electorate.stake, "the voters exceed the voting power of the eligible accounts");
 }
 
 /** The id does not cover these copies, which select the count.
@@ -87,9 +85,6 @@ function checkActions({ action_count, election: summary }, actions) {
 		`${summary && [summary.method, summary.options, summary.seats, summary.office]}`,
 	"the certified proposal does not match its actions");
 }
-
-/** @param {Pick<ProposalRecord, "state" | "reason_code">} vote */
-const hasNoResult = ({ state, reason_code }) => state in AFTER_PASSING && !AFTER_PASSING[state].includes(reason_code);
 
 /** Whether `checkVote` derives the outcome from the ballots. @param {ProposalRecord} vote */
 export const isOutcomeVerified = (vote) => !vote.privacy && !vote.election && !hasNoResult(vote);
@@ -134,7 +129,7 @@ function checkOutcome(vote, tally, isCounted) {
 
 /**
  * Verifies a vote's tally and outcome against its ballots, and returns the tally. It neither
- * decrypts ballots nor counts an election's marks. `closed` must come from `readClosed`, which verifies its keys.
+ * decrypts ballots nor counts an election's marks. `closed` must have passed `addClosed`, which verifies its keys.
  * @param {ProposalRecord & {number: number}} vote
  * @param {{sets: Sets, actions: any[], closed: {key: string, value: string}[], isCounted: boolean, oneVoteEach: boolean}} verified
  */

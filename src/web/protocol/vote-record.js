@@ -1,17 +1,13 @@
-// Download and verification of the full record of an ended vote: SPEC proofs 6.
-import { decodeActions } from "./actions.js";
-import { equal, fromHex, Reader, toHex, utf8 } from "./bytes.js";
+// Download of the full record of an ended vote: SPEC proofs 6.
+import { fromHex, Reader, toHex } from "./bytes.js";
 import { readClosed } from "./closed-ballots.js";
-import { decodeProgress } from "./election-result.js";
-import { checking, decodeVerified, demand, Refusal } from "./errors.js";
-import { hash } from "./hash.js";
+import { checking, demand, Refusal } from "./errors.js";
 import { persist, request } from "./http.js";
 import { decodeMinutes } from "./minutes.js";
-import { demandId } from "./proven.js";
-import { decodeAccount, decodeClosed, decodeProposal, decodeText, decodeTextSummary, decodeThresholds, recordKey } from "./records.js";
+import { checkContents, demandEvidence, hasEnded, RECORD_FORMAT, recordsOf } from "./record-file.js";
+import { decodeClosed, decodeProposal, decodeTextSummary, recordKey } from "./records.js";
 import { KEYS_A_REQUEST } from "./state.js";
-import { checkDates, checkVote, isOutcomeVerified } from "./vote-binding.js";
-import { fetchSignatures, SignatureCheck } from "./vote-signatures.js";
+import { fetchSignatures } from "./vote-signatures.js";
 
 /** @import { Client } from "./client.js" */
 
@@ -32,51 +28,34 @@ const HIDDEN_LETTERS = { sealed: "k", secret: "kn" };
 function readEnded(client, number, letters = LETTERS) {
 	return persist(client.patienceMs, async () => {
 		const keys = [...letters].map((letter) => recordKey(letter, number));
-		const { records: [record, closed, , layout, text, summary, progress, , sets, , , partHashes], ...read } =
-			await client.state.readAll(keys, 0);
+		const { records: [record, closed, , , , summary, , , , , , partHashes], ...read } = await client.state.readAll(keys, 0);
 		const proposal = record && decodeProposal(record);
-		if (!proposal?.snapshot_height || ["voting", "decrypting", "counting"].includes(proposal.state))
+		if (!proposal || !hasEnded(proposal))
 			throw new Refusal("not_ready", "no checkpoint covers the vote's end yet");
-		return { ...read, proposal, partHashes, isCounted: Boolean(decodeProgress(progress).winners), vote: closed && decodeClosed(closed),
-			summary: summary && decodeTextSummary(summary), sets: sets ? decodeThresholds(sets) : [],
-			text: text && { ...decodeText(text), actions_layout: layout ? toHex(layout) : "" } };
+		return { ...read, proposal, partHashes, vote: closed && decodeClosed(closed), summary: summary && decodeTextSummary(summary) };
 	});
 }
 
-/**
- * Fetches the texts that have left the state, and verifies only the reason: SPEC proofs 6.5.
- * @param {Client} client
- * @param {number} number
- * @param {string | null} reasonHash
- */
-async function readRetired(client, number, reasonHash) {
-	const answer = await client.call("proposal.get", { proposal: number });
-	const { title, description, actions_layout, reason } = answer;
-	if (!reasonHash)
-		return { title, description, actions_layout };
-	demand(toHex(hash("bcai-gov/reason/1", utf8(reason))) === reasonHash,
-		"the reason for the cancellation differs from the ledger");
-	return { title, description, actions_layout, reason };
+/** Fetches the texts that have left the state. @param {Client} client @param {number} number @param {boolean} hasReason */
+async function readRetired(client, number, hasReason) {
+	const { title, description, actions_layout, reason } = await client.call("proposal.get", { proposal: number });
+	return { title, description, actions_layout, ...hasReason && { reason } };
 }
 
 /**
- * Fetches the shuffles, decryptions and plaintexts of a secret vote. They are compared with
- * their certified hashes, but their proofs are not verified: SPEC hidden-votes 6.4.
+ * Fetches the shuffles, decryptions and plaintexts of a secret vote.
  * @param {Client} client
  * @param {number} proposal
  * @param {import("./bytes.js").Bytes} hashes The record `n`.
  */
 async function readParts(client, proposal, hashes) {
-	const reader = new Reader(hashes);
-	const inStep = reader.u8();
+	const inStep = new Reader(hashes).u8();
 	/** @type {string[]} */
 	const parts = [];
-	for (let i = 0; reader.left; i++) {
+	for (let i = 0; 1 + 32 * i < hashes.length; i++) {
 		const index = PARTS_A_STEP_MAX * Math.floor(i / inStep) + i % inStep;
 		const { value } = await persist(client.patienceMs,
 			() => request(client.access, "state.part", { proposal, index }));
-		demand(equal(hash("bcai-gov/part/1", fromHex(value)), reader.take(32)),
-			"a shuffle or a decryption does not match its certified hash");
 		parts.push(value);
 	}
 	return parts;
@@ -99,84 +78,51 @@ async function proveEach(client, keys) {
 	return proofs;
 }
 
-/** A name from after the vote is not shown: SPEC authority 1.3.
- * @param {SignatureCheck["vote"]} vote @param {import("./bytes.js").Bytes | null | undefined} record */
-function nameIn({ voting_end_ms, ended_ms }, record) {
-	const account = record && decodeAccount(record);
-	return account && account.named_ms < Math.min(voting_end_ms, ended_ms || Infinity) ? account.name : null;
-}
-
 /**
- * Fetches the voters' accounts and signatures, unless the vote is too large, and verifies them.
+ * Fetches the voters' accounts and signatures, unless the vote is too large.
  * @param {Client} client
- * @param {SignatureCheck["vote"]} vote
+ * @param {number} number
+ * @param {number} proposer
  * @param {{key: string, value: string}[]} closed
  * @param {number} count Of the ballots.
  * @param {boolean} isNamed
  */
-async function proveVoters(client, vote, closed, count, isNamed) {
+async function proveVoters(client, number, proposer, closed, count, isNamed) {
 	const voters = closed.slice(0, count).map(({ key }) => new Reader(fromHex(key.slice(-8))).u32());
-	const proofs = await proveEach(client, closed.length > count ? [recordKey("v", vote.number)] : []);
+	const proofs = await proveEach(client, closed.length > count ? [recordKey("v", number)] : []);
 	const minutes = proofs[0]?.records[0].value;
-	const holders = new Map(minutes ? decodeMinutes(fromHex(minutes)).proxies.map(([from, to]) => [from, to]) : []);
-	const named = isNamed ? [...new Set([...voters, ...holders.keys()])] : [];
-	const { rows, ids, keys } = await fetchSignatures(client, vote.number, named);
+	const principals = minutes ? decodeMinutes(fromHex(minutes)).proxies.map(([from]) => from) : [];
+	const named = isNamed ? [...new Set([...voters, ...principals])] : [];
+	const { rows, ids, keys } = await fetchSignatures(client, number, named);
 	// The proposer's key is part of the id that the voters signed.
-	const needed = new Set([...[vote.proposer_index, ...named].map((voter) => toHex(recordKey("A", voter))), ...keys]);
+	const needed = new Set([...[proposer, ...named].map((voter) => toHex(recordKey("A", voter))), ...keys]);
 	proofs.push(...await proveEach(client, [...needed].map((key) => fromHex(key))));
-	// The server chooses the keys of these proofs, so they must not add to the counted ballots and delegations.
-	const proven = proofs.flatMap((each) => each.records).filter(({ key }) => !/^4[23]/.test(key));
-	const records = new Map([...proven, ...closed].map(({ key, value }) =>
-		[toHex(fromHex(key)), value === null ? null : fromHex(value)]));
-	const check = new SignatureCheck(client, vote, records, ids);
-	const signatures = await check.count(rows, voters, holders);
-	const changed_keys = [...check.changedKeys].map((index) => ({ index, name: nameIn(vote, check.record("A", index)) }));
-	return { proofs, signatures, proposer: check.record("A", vote.proposer_index),
-		binding: { ballots_with_id: check.ballotsWithId, late_votes: check.lateVoters.size, changed_keys },
-		fields: { signatures: rows, proposal_ids: ids } };
+	return { proofs, fields: { signatures: rows, proposal_ids: ids } };
 }
 
-/** Writes large integers as text, so that the result of `voteRecord` can be saved as JSON.
- * @param {object} value @returns {any} */
-const asResponse = (value) => JSON.parse(JSON.stringify(value, (_, each) => typeof each === "bigint" ? `${each}` : each));
-
 /**
- * Builds the record file. `named` is true if it also proves the voters' keys
- * and names. `signatures` has the numbers of the votes and of their verified signatures.
- * The voters have signed the text if `binding.ballots_with_id` equals `count`.
- * If `binding.outcome_verified` is false, the result and the winners are only certified, and could be false.
+ * Like `voteRecord`, but also returns a record that lacks evidence.
  * @param {Client} client
  * @param {number} number
- * @param {string} [id] Of the text that was shown, if the record must be about that text.
- * @param {number} [namedMax] A vote with more ballots gets neither names nor signatures.
+ * @param {string} [id]
+ * @param {number} [namedMax]
  */
-export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
+export function downloadRecord(client, number, id, namedMax = NAMED_MAX) {
 	return checking("record", async () => {
 		const ended = await readEnded(client, number);
 		const { privacy } = ended.proposal;
-		const { proposal, vote, summary, partHashes, isCounted, sets, text, proofs, time_ms } =
+		const { proposal, vote, summary, partHashes, proofs, time_ms } =
 			privacy ? await readEnded(client, number, LETTERS + HIDDEN_LETTERS[privacy]) : ended;
 		demand(id === undefined || proposal.id === id, "the text differs from the ledger");
-		checkDates(proposal, Number(time_ms));
-		const count = Object.values(proposal.own)
-			.reduce((sum, { voters }) => sum + voters, proposal.unopened?.own.voters ?? 0);
-		demand(count === (vote?.ballots ?? 0), "ballots are missing");
 		const closed = vote ? await readClosed(client, number, vote) : [];
+		const count = vote?.ballots ?? 0;
 		const named = count <= namedMax;
-		const voters = await proveVoters(client, { ...proposal, number }, closed, count, named);
+		const voters = await proveVoters(client, number, proposal.proposer_index, closed, count, named);
 		proofs.push(...voters.proofs);
-		const texts = summary && await readRetired(client, number, summary.reason_hash);
-		const contents = texts ?? text;
-		demand(contents, "the text is missing");
-		demandId(client, proposal, contents, voters.proposer);
-		const actions = decodeVerified(() => decodeActions(contents.actions_layout || "00"));
-		const tally = checkVote({ ...proposal, number }, { sets, actions, closed, isCounted, oneVoteEach: client.network.oneVoteEach });
-		if (client.token) {
-			const keys = [recordKey("i", proposal.snapshot_epoch)];
-			proofs.push((await persist(client.patienceMs, () => client.state.readSome(keys, 0))).proof);
-		}
+		if (client.token)
+			proofs.push(...await proveEach(client, [recordKey("i", proposal.snapshot_epoch)]));
 		const file = {
-			format: "bcai-gov/vote-record/1",
+			format: RECORD_FORMAT,
 			head: toHex(client.network.head),
 			accounts_hash: toHex(client.network.accountsHash),
 			epochs: client.epochProofs,
@@ -184,12 +130,22 @@ export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
 			closed,
 			...voters.fields,
 			...partHashes && { parts: await readParts(client, number, partHashes) },
-			...texts && { texts },
+			...summary && { texts: await readRetired(client, number, Boolean(summary.reason_hash)) },
 		};
-		return { file, count, named, time_ms, signatures: voters.signatures,
-			binding: { ...voters.binding, outcome_verified: isOutcomeVerified(proposal) },
-			vote: asResponse({ id: proposal.id, type: proposal.type, state: proposal.state, privacy, ratifies: proposal.ratifies,
-				voting_start_ms: proposal.voting_start_ms, voting_end_ms: proposal.voting_end_ms,
-				election: proposal.election, title: contents.title, description: contents.description, actions, tally }) };
+		const height = BigInt(proofs[proofs.length - 1].height);
+		return { ...await checkContents(client, file, { number, records: recordsOf(proofs), time_ms, height }), named };
 	});
 }
+
+/**
+ * Builds and verifies the record `file`. `named` is true if it also proves the voters' keys and names. `signatures` has the
+ * numbers of the votes and of their verified signatures. `proven` is false for an election and for a sealed or secret vote,
+ * whose result and winners are only certified, and could be false.
+ *
+ * Throws `not_proven` if a signature or other evidence is missing. The error's `record` then has the same fields.
+ * @param {Client} client
+ * @param {number} number
+ * @param {string} [id] Of the text that was shown, if the record must be about that text.
+ * @param {number} [namedMax] A vote with more ballots gets neither names nor signatures.
+ */
+export const voteRecord = async (client, number, id, namedMax) => demandEvidence(await downloadRecord(client, number, id, namedMax));

@@ -64,7 +64,7 @@ export async function fetchSignatures(client, proposal, voters) {
 
 export class SignatureCheck {
 	/**
-	 * @param {Client} client
+	 * @param {Pick<Client, "network" | "token">} client
 	 * @param {import("./records.js").ProposalRecord & {number: number}} vote
 	 * @param {Map<string, Bytes | null>} records Verified records, by their keys in hex.
 	 * @param {Record<number, string>} ids

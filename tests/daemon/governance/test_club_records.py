@@ -1,10 +1,15 @@
 """The records of an honest club, whose members lose phones and give standing proxies."""
 
+import shutil
+
 import pytest
 
 from lib import meetings
+from lib.basics import wait_until
 from lib.club import HOUR_S, LONG_EPOCH, Club
 from lib.context import Context
+from lib.daemon import Daemon
+from lib.joining import Joiner
 from lib.sealed_records import compare_library, save
 
 MEMBERS = "ana", "ben", "cho", "dev", "eva", "fay", "gus"
@@ -20,7 +25,7 @@ def assert_no_warning(club: Club, number: int) -> set[str]:
     """Save and verify the record, and return the members whose keys it reports as changed."""
     path = club.folder / f"vote-{number}.json"
     command = save(club.node, number, path)[2:]
-    report = club.prints(*command, "--require-signatures")
+    report = club.prints(*command)
     assert "warning" not in report and "options are those that the voters signed" in report, report
     assert "\n2 of 2 delegated votes have signed delegations" in report, report
     names = {member["name"] for member in club.run(*command)["binding"]["changed_keys"]}
@@ -29,10 +34,30 @@ def assert_no_warning(club: Club, number: int) -> set[str]:
     return names
 
 
+def check_synced_node(context: Context, club: Club) -> None:
+    """A node that began with a state sync lacks the signatures. It saves the record, and names the remedy."""
+    club.net.clock.for_all_processes()
+    height, joiner = int(club.node.rpc("proposal.get", proposal=len(MEETINGS))["snapshot_height"]), Joiner(context, club.node)
+
+    def join() -> bool:
+        shutil.rmtree(joiner.folder("guest"), ignore_errors=True)
+        snapshot = joiner.join("guest", [club.node]).data["snapshot"]
+        return bool(snapshot) and int(snapshot["height"]) >= height
+
+    wait_until("a state snapshot from after the first vote", 90, join, 1)
+    with Daemon(context, joiner.folder("guest")) as guest:
+        wait_until("the guest responds", 60, lambda: guest.rpc("node.status"))
+        command = save(guest, 1, club.folder / "guest.json", club.net, code=6)
+    error = club.net.cli(*command, expect=6).data["error"]
+    assert error["name"] == "not_proven" and "lacks the signatures of 5 ballots and 2 delegated votes" in error["message"], error
+    assert "against a node that applied the vote's blocks" in error["hint"], error
+    assert club.net.cli(*command, "--trust-validators", expect=0).data["proven"] is False
+
+
 @pytest.mark.slow
 @pytest.mark.timeout(900)
 def test_five_meetings_without_a_warning(context: Context) -> None:
-    """No record warns, neither on the day of its meeting nor after later changes of keys."""
+    """Every record is proven, on the day of its meeting and after later changes of keys."""
     club = Club(context, voters=[(name, 1, 0) for name in MEMBERS], preset="association", registrars="threshold=1 ana",
                 settings=["http.access=public"],
                 params=["standard.voting_min_ms=1000", "standard.voting_ms=7d", "standard.carry_cap_bp=10000",
@@ -60,3 +85,4 @@ def test_five_meetings_without_a_warning(context: Context) -> None:
         club.net.move_on(40 * DAY_S)
     for number in range(1, len(MEETINGS) + 1):
         assert_no_warning(club, number)
+    check_synced_node(context, club)

@@ -22,18 +22,17 @@ def test_counted_after_a_restore(context: Context) -> None:
     club.finish()
     for number in *MODES, REUSED:
         assert run(club.net, "tally", number, "--save-record", club.folder / str(number),
-                   "--voter", "cho", "--require-signatures")["outcome_recomputed"]
+                   "--voter", "cho")["outcome_recomputed"]
     verify = "receipt", "verify", "--genesis-hash", club.node.status()["genesis_hash"]
     assert "ballot on #3 for cho: counted" in plain(
         club.net, *verify, f"{club.folder}/kept", "--record", f"{club.folder}/3")
     assert "add --record" in plain(club.net, *verify, f"{club.folder}/lost")
     club.node.stop()
     lower = *verify, f"{club.folder}/nonce-lower", "--record", f"{club.folder}/1"
-    assert "voted again after a restore" in plain(club.net, *lower)
-    club.net.cli(*lower, "--require-signatures", expect=6)
+    assert "voted again after a restore" in plain(club.net, *lower, code=6)
 
     def check(receipt: str, number: int, expected: list[str]) -> None:
-        rows = club.net.cli(*verify, f"{club.folder}/{receipt}", "--record", f"{club.folder}/{number}",
+        rows = club.net.cli(*verify, f"{club.folder}/{receipt}", "--record", f"{club.folder}/{number}", "--trust-validators",
                             expect=6 if {"not-counted", "unknown"} & {*expected} else 0).data["ballots"]
         assert sorted(row["status"] for row in rows) == expected, (receipt, rows)
 

@@ -142,7 +142,7 @@ def test_receipts_of_pending_keys(context: Any) -> None:
     club.net.end_vote(motion)
     wait_proven(club.node)
     record = club.folder / "record.json"
-    Member(club.net)("tally", str(motion), "--save-record", str(record), "--require-signatures")
+    Member(club.net)("tally", str(motion), "--save-record", str(record))
     genesis = club.node.status()["genesis_hash"]
     statuses = [club.node.cli("receipt", "verify", str(club.folder / name), "--record", str(record),
                               "--genesis-hash", genesis).data["ballots"][0]["status"]

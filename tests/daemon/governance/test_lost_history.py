@@ -112,9 +112,10 @@ def test_lost_ballot_is_reported_and_replaces_no_newer_ballot(context: Context) 
         lost[name] = club.run("vote", 1, "against", "--as", name, "--valid", 86400, "--dry-run")["raw"]
     club.run("receipt", "get", node.rpc("tx.submit", tx=lost["ana"])["tx"], "--file", receipt)
     verify = ("receipt", "verify", receipt, "--read-as", "ana", "--genesis-hash", node.rpc("node.status")["genesis_hash"])
-    assert Member(club.net)(*verify).data["node_report"] == "found"
+    found = Member(club.net)(*verify).data
+    assert (found["node_report"], found["ballots"][0]["status"]) == ("found", "counted")
     restore(club)
-    assert Member(club.net)(*verify).data["node_report"] == "lost"
+    assert Member(club.net)(*verify, expect=6).data["node_report"] == "lost"
 
     club.run("vote", 1, "for", "--as", "ana")
     with pytest.raises(Exception, match="from before the restore"):

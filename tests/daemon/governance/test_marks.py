@@ -122,7 +122,7 @@ def test_marks_recount(context: Any) -> None:
     net.end_vote(1)
     net.wait_state(1, "passed")
     await_checkpoint(node)
-    words = "tally", "1", "--record"
+    words = "tally", "1", "--trust-validators", "--record"
     record = vote_record(node, "PbRYXxlm")
     tally = offline(node, record, *words).data
     expect("the winners", tally["election"]["labels"], ["C"])
@@ -148,7 +148,7 @@ def test_marks_tie(context: Any) -> None:
     net.wait_state(1, "passed")
     await_checkpoint(node)
     for text in (plain(net, "tally", "1"), plain(net, "proposal", "show", "1"),
-                 offline_text(node, vote_record(node, "PbRYXxl"), "tally", "1", "--record")):
+                 offline_text(node, vote_record(node, "PbRYXxl"), "tally", "1", "--trust-validators", "--record")):
         assert "TIE: the tie order decided round 201." in text
 
 

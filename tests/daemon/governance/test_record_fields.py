@@ -89,21 +89,18 @@ class Vote:
         return Case(name, record.certified(), {**self.response, **record.file.get("texts", {})})
 
     def report(self, file: dict[str, Any], *words: str) -> str:
-        """Return the text that `tally --record` prints."""
+        """Return the text that `tally --record` prints, also for a record that is not proven."""
         self.path.write_text(json.dumps(file))
-        return str(plain(self.net, *self.command, *words))
+        return str(plain(self.net, *self.command, "--trust-validators", *words))
 
     def tally(self, file: dict[str, Any]) -> Any:
         """Return the output of `tally --record`, unless it fails or warns."""
         self.path.write_text(json.dumps(file))
         done = self.net.cli(*self.command)
-        if done.code:
-            assert done.code == 6, done.out
-            return FAILS
-        counts, binding = done.data["signatures"], done.data["binding"]
-        is_complete = (counts["ballots"] == counts["signed_ballots"] == binding["ballots_with_id"] and binding["id_verified"]
-                       and counts["delegations"] == counts["signed_delegations"] and not binding["lacks_rules"])
-        return done.data if is_complete else WARNS
+        if not done.code:
+            return done.data
+        assert done.code == 6, done.out
+        return WARNS if done.data["error"]["name"] == "not_proven" else FAILS
 
     def outputs(self, cases: list[Case]) -> Any:
         """Return the outputs of the JavaScript verifiers for each case."""
@@ -303,7 +300,7 @@ def test_every_field_is_classified(context: Context) -> None:
     for title, vote in votes.items():
         everywhere = certified | by_weight if title == "weighted" else certified
         in_library = everywhere | in_browser if title in ("secret", "election", "office") else everywhere
-        excused = {"tally": everywhere, "library": in_library, "minutes": in_library, "text": set()}
+        excused = {"tally": everywhere, "library": in_library, "file": in_library, "minutes": in_library, "text": set()}
         # A certified field may change the output, so one vote is enough for it.
         for name, verdicts in vote.verdicts([*altered_records(vote, certified & met), *altered_files(vote)]):
             met.add(name)
@@ -501,17 +498,17 @@ FORGERIES: list[tuple[str, Callable[[ForgedRecord], None], str, str]] = [
 
 
 def assert_warns(vote: Vote, file: dict[str, Any], words: str) -> None:
-    """`tally` and `receipt verify` print the same warnings, and fail with `--require-signatures`."""
+    """`tally` and `receipt verify` print the same warnings, and are not proven."""
     verify = "receipt", "verify", f"{vote.net.folder}/receipt-{vote.response['proposal']}", *vote.command[4:]
-    of_tally, of_receipt = (re.findall("^warning: .*", report, re.MULTILINE) for report in (vote.report(file), plain(vote.net, *verify)))
+    of_tally, of_receipt = (re.findall("^warning: .*", report, re.MULTILINE) for report in (vote.report(file), plain(vote.net, *verify, code=6)))
     assert of_tally == of_receipt and any(words in line for line in of_tally), (of_tally, of_receipt)
     for command in vote.command, verify:
-        vote.net.cli(*command, "--require-signatures", expect=6)
+        assert vote.net.cli(*command, expect=6).data["error"]["name"] == "not_proven"
 
 
 @pytest.mark.critical
 def test_forgeries_of_several_fields(context: Context) -> None:
-    """A mismatch fails, and whatever cannot be bound gives a warning that `--require-signatures` makes a failure."""
+    """A mismatch fails, and whatever cannot be bound is not proven."""
     votes = hold_votes(context)
     for title, vote in votes.items():
         cases, expected = [], []
@@ -523,7 +520,6 @@ def test_forgeries_of_several_fields(context: Context) -> None:
         for case, (_, verdict, *_) in zip(cases, expected, strict=True):
             if verdict == WARNS:
                 assert "\nwarning: " in vote.report(case.file)
-                vote.net.cli(*vote.command, "--require-signatures", expect=6)
 
     hide_rules(record := votes["rejected"].forge())
     assert_warns(votes["rejected"], record.certified(), "omits rules")
@@ -541,8 +537,8 @@ def test_forgeries_of_several_fields(context: Context) -> None:
         backdate(*dates)(record := vote.forge())
         cause = f"of {count} was signed too late"
         assert_warns(vote, record.certified(), cause)
-        assert cause in vote.net.cli(*vote.command, "--require-signatures").data["error"]["message"]
-        assert not re.search("lack|a node has signatures", vote.report(record.certified()))
+        assert cause in vote.net.cli(*vote.command).data["error"]["message"]
+        assert not re.search("lack", vote.report(record.certified()))
 
     # A cancelled vote keeps its planned end.
     postdate("end", "end", 31 * DAY_S * 1000, state=CANCELLED, reason=BY_PROPOSER)(record := vote.forge())
@@ -597,6 +593,7 @@ def test_minutes_state_their_limits(context: Context) -> None:
         people = output["minutes"]["voters"]
         assert title == "weighted" or (people["voters"] and people["represented"] and not people["incomplete"]), title
         assert notices[bool(words)].startswith(f"notice {'good' if is_verified else 'info'}: Ballots in the record"), notices
+        assert is_verified or not any(each.startswith("notice good") for each in notices), notices
         assert not words or words in notices[0], notices
         assert bool(re.search("not verified the result or any winners, so they could be false.*COMMAND$", notices[0])) != is_verified
         assert ("false weights could change the outcome" in votes[title].report(votes[title].file)) == (title == "weighted")

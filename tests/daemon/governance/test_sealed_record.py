@@ -169,5 +169,5 @@ def test_record_after_pruning_and_state_sync(context, privacy, checks):
     wait_until("a state snapshot from after the vote", 90, join, 1)
     with Daemon(context, joiner.folder("guest")) as guest:
         wait_until("the guest responds", 60, lambda: guest.rpc("node.status"))
-        words = sealed_records.save(guest, 1, folder / "guest.json", net)
-    assert export(words) == original
+        words = sealed_records.save(guest, 1, folder / "guest.json", net, code=6)
+    assert export([*words, "--trust-validators"]) == original

@@ -23,7 +23,7 @@ def test_dishonest_validator(context: Context, privacy: str) -> None:
     for case, number in site.numbers.items():
         record, receipt, _ = CASES[case]
         path = str(site.folder / f"{case}.json")
-        saved = site.node.cli("tally", str(number), "--save-record", path, expect=6 if record == "fails" else 0).data
+        saved = site.node.cli("tally", str(number), "--save-record", path, expect=6 if record in ("fails", "warns") else 0).data
         if record == "fails":
             assert "does not match its signatures" in saved["error"]["message"], case
             assert " (account " in saved["error"]["message"], "the message names the member"
@@ -31,22 +31,21 @@ def test_dishonest_validator(context: Context, privacy: str) -> None:
         if case == "honest":
             assert saved["signatures"]["signed_delegations"] == (1 if privacy == "secret" else 2)
         tally = "tally", str(number), "--record", path, *genesis
-        assert ("could have forged" in plain(site.net, *tally)) == (record == "warns"), case
+        assert ("could have forged" in plain(site.net, *tally, "--trust-validators")) == (record == "warns"), case
         if case == "honest":
             assert "ballots are signed by their voters" in plain(site.net, *tally)
-        site.net.cli(*tally, "--require-signatures", expect=6 if record == "warns" else 0)
+        site.net.cli(*tally, "--trust-validators", "--require-signatures", expect=6 if record == "warns" else 0)
         if receipt:
             verify = "receipt", "verify", str(site.folder / case), "--record", path, *genesis
-            rows = site.net.cli(*verify, expect=6 if receipt == "not-counted" else 0).data["ballots"]
+            rows = site.net.cli(*verify, "--trust-validators", expect=6 if receipt == "not-counted" else 0).data["ballots"]
             assert {"unproven" if row.get("unproven") else row["status"] for row in rows} == {receipt}, case
             if receipt == "unproven":
                 cause = "an OLDER ballot was counted instead" if case == "reordered" else "lacks its signature"
-                assert f"{cause} (warning: not proven)\n" in plain(site.net, *verify)
-                site.net.cli(*verify, "--require-signatures", expect=6)
+                assert f"{cause} (warning: not proven)\n" in plain(site.net, *verify, code=6)
 
 
 def test_signature_is_bound_to_its_vote(context: Context) -> None:
-    """A genuine signature of something else fails, and a discarded signature only warns."""
+    """A genuine signature of something else fails, and a discarded signature is not proven."""
     net = club(context, 12, 1)
     node, path = net.nodes[0], pathlib.Path(context.folder, "record.json")
 
@@ -70,7 +69,7 @@ def test_signature_is_bound_to_its_vote(context: Context) -> None:
         run(net, "vote", 2, "for", "--as", "p3")
     node.start()
     finish(net, 2)
-    assert "warning: 2 of 3 ballots" in plain(net, *save(node, 2, path.with_name("other.json")))
+    assert "warning: 2 of 3 ballots" in plain(net, *save(node, 2, path.with_name("other.json"), code=6), code=6)
     verify = save(node, 1, path)
     report = plain(net, *verify)
     assert "\n2 of 2 ballots are signed by their voters" in report and "warning" not in report
@@ -96,7 +95,7 @@ def test_signature_is_bound_to_its_vote(context: Context) -> None:
         assert problem in net.cli(*verify, expect=6).data["error"]["message"], change
     del record["signatures"], record["proposal_ids"]
     path.write_text(json.dumps(record))
-    assert "warning: 0 of 2 ballots" in plain(net, *verify)
+    assert "warning: 0 of 2 ballots" in plain(net, *verify, code=6)
     compare_library(net, 1, path)
 
 

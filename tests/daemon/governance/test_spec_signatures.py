@@ -67,13 +67,14 @@ class Comparison:
             found = PASSES if spec.is_complete(report) else WARNS
         except ValueError:
             report, found = None, FAILS
-        output = self.net.cli(*self.command).data
+        done = self.net.cli(*self.command)
+        output = done.data
         reported = output.get("signatures")
         if reported:
             reported["other_keys"].sort()
             # A ballot without an id is signed, but does not bind the text: proofs.md 6.13.
             is_complete = spec.is_complete(reported) and case != "no id"
-            self.net.cli(*self.command, "--require-signatures", expect=0 if is_complete else 6)
+            assert (output["proven"], done.code) == (is_complete, 0 if is_complete else 6), case
         else:
             assert "signature" in output["error"]["message"], case
         if (found, report) != (verdict, reported):

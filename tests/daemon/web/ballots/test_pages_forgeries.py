@@ -14,7 +14,7 @@ from lib.sealed_records import club, finish
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 RECORD = """const { voteRecord } = await import("/protocol/index.js");
 const { client } = bcai.session;
-return voteRecord(client, args[0], (await client.proposal(args[0])).id).catch((error) => error.name);"""
+return voteRecord(client, args[0], (await client.proposal(args[0])).id).catch((error) => error.record ?? error.name);"""
 # Leaves the storage as if this device had cast the receipt's ballots.
 KEEP = """const { castBallots, checkReceipt } = await import("/protocol/index.js");
 const { remember } = await import("/lib/storage.js");
@@ -31,18 +31,21 @@ def test_pages_dishonest_validator(context: Context, privacy: str) -> None:
         app.go(f"/minutes/{site.numbers['honest']},{site.numbers['added-hidden']}")
         app.says("only where stated above")
         assert not {"state.closed", "state.signatures"} & {*app.run("return asked")}
-        for case, tone in ("honest", "good"), ("added-hidden", "warn"):
+        for case, tone in ("honest", "good" if privacy == "public" else "info"), ("added-hidden", "warn"):
             section = f"#result-{site.numbers[case]}"
             app.press("Check the voters", section)
-            app.wait_text("ballots are signed", f"{section} .evidence .{'good' if privacy == 'public' else 'info'} + .{tone}")
-            assert ("so they could be false" in app.text(f"{section} .evidence .notice")) == (privacy != "public")
+            app.wait_text("ballots are signed", f"{section} .evidence")
+            report = app.text(f"{section} .evidence")
+            assert ("so they could be false" in report) == (privacy != "public")
+            assert report.startswith("Not proven") == (tone == "warn"), report
+            assert app.run("return Boolean(document.querySelector(args[0]))", f"{section} .evidence .good") == (tone == "good")
         for case, number in site.numbers.items():
             record, receipt, device = CASES[case]
             found = app.run(RECORD, number)
             assert (found == "check_failed") == (record == "fails"), (case, found)
             if record != "fails":
                 path.write_text(json.dumps(found["file"]))
-                assert found["signatures"] == run(site.net, "tally", number, "--record", path, "--genesis-hash",
+                assert found["signatures"] == run(site.net, "tally", number, "--trust-validators", "--record", path, "--genesis-hash",
                                                   site.node.status()["genesis_hash"])["signatures"], case
             if receipt:
                 app.run(KEEP, (site.folder / case).read_text(), number)

@@ -130,7 +130,7 @@ def watch_in_a_frame(app, net):
 def save_the_record(app, number):
     app.go(f"/proposal/{number}")
     app.press("Download the full record")
-    app.says("no counted ballot is missing or changed")
+    app.says("exactly the ballots that the network certified")
     path = app.download(".json")
     words = app.text("[name=record] code").split()[1:]
     return path, [str(path) if word == path.name else word for word in words]

@@ -10,7 +10,7 @@ from lib.basics import Failure
 from lib.browser import DESKTOP, axe_source
 from lib.clock import Clock
 from lib.modules import WITHOUT_WEBCRYPTO, modules
-from lib.receipts import Header, check_receipt, merkle_root
+from lib.receipts import Header, check_receipt, merkle_root, without_result
 from lib.upgrade import VOTERS
 from lib.validators import submit, wait_for_epoch
 from lib.wallet import Key, fixed, keyed
@@ -108,16 +108,6 @@ def check_saved_page(browser, genesis):
         browser.wait_text(words, "#match")
 
 
-def without_result(file, genesis):
-    """Return the receipt as a node serves it before the next checkpoint."""
-    digits = file["receipt"]
-    # The result flag, code 0, and leaf index 0 of one result.
-    end = digits.rindex("01" + "00" * 4 + "00" * 8 + "00" * 7 + "0100")
-    early = {**file, "receipt": digits[:end] + "00"}
-    expect_equal("result", check_receipt(early, bytes.fromhex(genesis))[2], None)
-    return early
-
-
 class Validator:
     """The network's only validator. Its key lets the test build receipts that a
     node would produce only by chance."""
@@ -205,7 +195,7 @@ def check_other_files(browser, file, page, validator):
             (validator.final_by_child(bytes(32)), "This receipt is not valid"),
             (validator.refused(409), "did not count"),
             ("Dear member", "cannot be read"),
-            (page.replace('"title":"Dach', '"title":"Keller'), "ballot was accepted"))):
+            (page.replace('"title":"Dach', '"title":"Keller'), "This receipt is not valid"))):
         path = browser.folder / f"brought{i}"
         path.write_text(content, "utf-8")
         browser.type("#file", path)
