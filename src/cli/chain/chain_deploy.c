@@ -220,7 +220,7 @@ static void warn_if_unsalted(struct deploy *d)
 /* Once a vault has accepted deposits, the genesis no longer gives the stake. */
 static enum err take_backing(struct deploy *d)
 {
-	if (d->spec.token || d->spec.is_second ||
+	if (!new_token_is_possible(&d->made, &d->spec) || d->spec.is_second ||
 	    (d->spec.epoch > DEPLOY_EPOCH &&
 	     !onboarding_begins_deposits(&d->node, &d->spec)))
 		return ERR_OK;

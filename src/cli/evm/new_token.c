@@ -29,6 +29,14 @@ uint64_t new_token_backing(uint64_t stake)
 						       : stake;
 }
 
+bool new_token_is_possible(const struct deployment *made,
+			   const struct deploy_spec *spec)
+{
+	return !spec->token &&
+	       (evm_address_is_zero(&spec->in_use) ||
+		!evm_address_equal(&made->contracts.gateway, &spec->in_use));
+}
+
 static unsigned __int128 units_of(uint64_t micro_tokens)
 {
 	return (unsigned __int128)micro_tokens * MICRO_TOKEN_UNITS;
@@ -184,10 +192,7 @@ enum err new_token_missing(struct new_token_calls *out, struct arena *arena,
 	enum err e;
 
 	out->count = 0;
-	/* The token of a gateway in use is no longer the deployment's. */
-	if (spec->token ||
-	    (!evm_address_is_zero(&spec->in_use) &&
-	     evm_address_equal(&contracts->gateway, &spec->in_use)))
+	if (!new_token_is_possible(made, spec))
 		return ERR_OK;
 	if (evm_address_is_zero(&contracts->gateway)) {
 		list_calls(out, arena, contracts, spec, &has);

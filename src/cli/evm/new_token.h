@@ -12,6 +12,10 @@
 /* The micro-tokens that back a genesis stake. The vault has a minimum. */
 uint64_t new_token_backing(uint64_t stake);
 
+/* False for a given token, and for the token of a gateway that is in use. */
+bool new_token_is_possible(const struct deployment *made,
+			   const struct deploy_spec *spec);
+
 struct new_token_calls {
 	struct new_token_call {
 		struct evm_address to;

@@ -84,7 +84,9 @@ class Dao:
         del self.point.own_eth_sendRawTransaction
         expect("transactions", self.nonce(payer), transactions)
         print("planned gas:", planned)
-        assert planned == sorted(set(planned), reverse=True)
+        # The chain can estimate a call that hands over the token only when it is the next.
+        creations = planned[:5]
+        assert creations == sorted(set(creations), reverse=True)
         assert planned[-1] == pytest.approx(int(made["gas"]), rel=0.05)
         return made
 

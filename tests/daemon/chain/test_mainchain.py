@@ -359,7 +359,7 @@ def test_mainchain_deploy(context):
     main.send(payer, "--value", "1ether")
     planned = node.cli(*words, "--dry-run", expect=0).data
     expect("transactions planned", (planned["transactions"],
-                                    planned["contracts"]), (4, None))
+                                    planned["contracts"]), (5, None))
     expect("transactions sent in a dry run", int(main.cast("nonce", payer)), 0)
     with open(config) as file:
         expect("configuration", file.read(), "# mine\nrole: auto\n")
@@ -386,7 +386,7 @@ def test_mainchain_deploy(context):
     expect("contracts", again["contracts"], first["contracts"])
     expect("transactions", again["transactions"], 0)
     expect("transactions of the payer",
-           int(main.cast("nonce", payer)), 4)
+           int(main.cast("nonce", payer)), 5)
     expect("members", main.call(first["contracts"]["gateway"],
                                 "membersHash()(bytes32)"),
            main.call(main.gateway, "membersHash()(bytes32)"))

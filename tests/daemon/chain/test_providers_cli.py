@@ -100,7 +100,7 @@ def test_providers_cli_profiles(context):
         expect(f"depth of {name}", "finality_depth: 6" in config.read_text(),
                bool(depth))
         expect(f"paid with {name}", paid(chain, payers[name]),
-               (7 * times, 4 + 2 * times))
+               (7 * times, 5 + 2 * times))
     at_once(use, kinds)
 
 
@@ -339,7 +339,7 @@ def test_providers_cli_gaps(context):
         with EndPoint(chain.url, tip=GWEI) as point:
             cases[key](key, point)
         expect(f"paid by {key}", paid(chain, payers[key]),
-               (0, 4) if key == "narrow" else (7, 2))
+               (0, 5) if key == "narrow" else (7, 2))
     at_once(run, cases)
 
 

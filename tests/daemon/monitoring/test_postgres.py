@@ -253,7 +253,7 @@ def test_postgres_withheld(context):
                      club.node.status()["genesis_hash"], *EXPORT, "--once",
                      "--timeout", "120", expect=0, environment={"HOME": context.folder})
         expect("kinds", pg.rows("SELECT kind FROM transactions ORDER BY height"),
-               [[None], ["set_name"]])
+               [[None], ["members name"]])
 
 
 @pytest.mark.slow

@@ -482,6 +482,7 @@ static void chains_are_read_and_shown_without_their_secrets(void **state)
 		config_set_value(set, "main_chain",
 				 CHAIN(5,
 				       "endpoints: [\"https://x\"], "
+				       "anchor_only: true, "
 				       "calls_per_day: 30000, assets: [" ASSET
 				       ", " ASSET "]"),
 				 CONFIG_FLAG, &text),
@@ -492,6 +493,8 @@ static void chains_are_read_and_shown_without_their_secrets(void **state)
 	assert_int_equal(c->main_chain[0]->contracts.token.b[19], 0xa5);
 	assert_int_equal(c->main_chain[0]->calls_per_day, 0);
 	assert_int_equal(c->main_chain[1]->calls_per_day, 30000);
+	assert_false(c->main_chain[0]->anchor_only);
+	assert_true(c->main_chain[1]->anchor_only);
 	assert_int_equal(c->main_chain[0]->asset_count, 0);
 	assert_int_equal(c->main_chain[1]->asset_count, 2);
 	assert_int_equal(c->main_chain[1]->assets[1].b[19], 0x66);
