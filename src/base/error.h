@@ -586,6 +586,12 @@
 	  "the stake is not backed by tokens in the vault",                    \
 	  "withdraw a smaller amount, or wait until the vault is funded; "     \
 	  "other accounts' deposits are reserved for them")                    \
+	X(REPEATED_PAYMENT, 619, "repeated_payment",                           \
+	  "the proposal repeats a payment",                                    \
+	  "remove the payment, or confirm it as intended")                     \
+	X(PREDICTED_LOSS, 620, "predicted_loss",                               \
+	  "the transaction would lose funds",                                  \
+	  "nothing was signed; follow the step in the message")                \
 	/* Storage. */                                                         \
 	X(IO, 700, "io_error", "a file, network or process operation failed",  \
 	  "check the path and its permissions, the disk, or whether another "  \

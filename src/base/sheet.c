@@ -307,10 +307,10 @@ static enum err check_header(const struct sheet *s, struct err_text *text)
 	return ERR_OK;
 }
 
-static bool is_wanted(const struct sheet *s, unsigned cell)
+bool sheet_is_used(const struct sheet *s, unsigned index)
 {
 	for (unsigned c = 0; c < s->format.column_count; c++) {
-		if (sheet_has(s, c) && s->header.columns[c].cell == cell)
+		if (sheet_has(s, c) && s->header.columns[c].cell == index)
 			return true;
 	}
 	return false;
@@ -326,7 +326,7 @@ static void note_unused(const struct sheet *s)
 	for (unsigned i = 0; i < s->head.count; i++) {
 		size_t used = strlen(list);
 
-		if (*cell && !is_wanted(s, i))
+		if (*cell && !sheet_is_used(s, i))
 			snprintf(list + used, sizeof(list) - used, "%s%s",
 				 used ? ", " : "", cell);
 		cell = sheet_next_field(cell);
@@ -348,7 +348,7 @@ static void note_unnamed(const struct sheet *s)
 	for (size_t row = 0; s->header.line && row < s->count; row++) {
 		cell = s->rows[row].cells;
 		for (unsigned i = 0; i < s->rows[row].count; i++) {
-			if (*cell && !is_named[i] && !is_wanted(s, i))
+			if (*cell && !is_named[i] && !sheet_is_used(s, i))
 				note(s, s->rows[row].line,
 				     "ignoring column %u, which has no header",
 				     i + 1);
@@ -663,6 +663,11 @@ static void settle_decimal(struct sheet *s)
 		     "reading the point in %s as a decimal point; if it "
 		     "separates thousands, use --decimal comma",
 		     open);
+}
+
+char sheet_decimal(const struct sheet *s)
+{
+	return s->format.decimal;
 }
 
 static bool read_numeral(const struct sheet *s, struct numeral *out,

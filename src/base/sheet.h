@@ -82,6 +82,7 @@ const char *sheet_cell(const struct sheet *s, size_t row, unsigned column);
 /* Access to all columns of the file by position, including those that the
  * caller did not list. */
 unsigned sheet_width(const struct sheet *s);
+bool sheet_is_used(const struct sheet *s, unsigned index);
 const char *sheet_header(const struct sheet *s, unsigned index);
 const char *sheet_field(const struct sheet *s, size_t row, unsigned index);
 /* The row up to its last filled cell, as *count consecutive strings. */
@@ -113,6 +114,8 @@ enum err sheet_numeral(const struct sheet *s, struct numeral *out, size_t row,
 enum err sheet_number(const struct sheet *s, uint64_t *out, size_t row,
 		      unsigned column, unsigned places,
 		      struct err_text *text) MUST_USE;
+/* The file's decimal mark, or 0 if nothing determines it. */
+char sheet_decimal(const struct sheet *s);
 /* The largest number of decimal places in any cell of the column. */
 unsigned sheet_places(const struct sheet *s, unsigned column);
 

@@ -272,6 +272,8 @@ libcli_a_SOURCES = \
 	src/cli/signing/upgrades.c src/cli/signing/upgrades.h \
 	src/cli/signing/requirements.c src/cli/signing/requirements.h \
 	src/cli/signing/option_trial.c src/cli/signing/option_trial.h \
+	src/cli/signing/payment_columns.c src/cli/signing/payment_columns.h \
+	src/cli/signing/repeats.c src/cli/signing/repeats.h \
 	src/cli/signing/recipients.c src/cli/signing/recipients.h \
 	src/cli/signing/resolve_node.c src/cli/signing/resolve_node.h \
 	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \

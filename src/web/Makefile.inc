@@ -162,9 +162,11 @@ WEB_FILES = \
 	src/web/calls/list-import.js \
 	src/web/calls/lookups.js \
 	src/web/calls/own-calls.js \
+	src/web/calls/payment-columns.js \
 	src/web/calls/payment-list.js \
 	src/web/calls/payments.js \
 	src/web/calls/proposing.js \
+	src/web/calls/repeats.js \
 	src/web/calls/simulation.js \
 	src/web/lang/calls/de.js \
 	src/web/lang/calls/en.js \

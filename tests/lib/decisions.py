@@ -13,6 +13,8 @@ VOTERS = ["alice_whale", "bob_dev", "charlie_user", "diana_validator",
 # Who gets paid.
 FRIEND = "0x00000000000000000000000000000000000a11ce"
 OTHER = "0x0000000000000000000000000000000000000b0b"
+# Confirms every repeated payment, for tests that have another subject.
+PAY_AGAIN = ("--pay-again", "1-256@1000000")
 
 
 def call(chain, target, signature, *words, gas=200000, value=0):
@@ -36,7 +38,7 @@ def propose(net, proposals):
         kind, title, actions = proposal
         words = [w for action in actions for w in ("--action", action)]
         return node.cli("proposal", "submit", "--as", "henry_dao", "--type",
-                        kind, "--title", title, *words, *nonce,
+                        kind, "--title", title, *words, *nonce, *PAY_AGAIN,
                         expect=0).data["proposal"]
     with concurrent.futures.ThreadPoolExecutor(len(proposals)) as pool:
         return list(pool.map(submit, itertools.cycle(net.alive), nonces,

@@ -1,7 +1,9 @@
-/* The search for proposals whose payments or calls a preview repeats. It needs
- * no EVM endpoint, so every node can warn of a double payment. */
+/* The search for repeated payments and calls: within a preview's actions, and
+ * in other proposals. It needs no EVM endpoint, so every node can perform it.
+ */
 #include "admin/methods/values.h"
 
+#include "admin/methods/retired_lookup.h"
 #include "base/arena.h"
 #include "governance/bridge/planned_calls.h"
 #include "crypto/evm_word.h"
@@ -12,9 +14,12 @@
 #include <string.h>
 
 /* The method is public, so its work is bounded. */
-#define EXAMINED_MAX 256u /* proposals of each status */
-#define STORED_MAX   8u	  /* reads of an ended proposal's actions */
-#define REPEATS_MAX  16u
+#define EXAMINED_MAX	 256u /* proposals of each status */
+#define STORED_MAX	 128u /* reads of an ended proposal's actions */
+#define STORED_BYTES_MAX (1u << 20)
+#define REPEATS_MAX	 64u
+/* Two months, so that last month's list is found even if it was paid early. */
+#define PAID_MS (62ull * 86400000)
 
 /* Offsets in the treasury's sendToken() and perform(), whose inner call follows
  * four arguments and its length. */
@@ -28,6 +33,12 @@ enum {
 struct own_call {
 	struct chain_call call;
 	uint32_t option; /* numbered from 1; 0 outside an election */
+	uint32_t action; /* numbered from 1 */
+	bool is_payment;
+	/* An emergency's other calls, such as a pause, must not wait for that.
+	 */
+	bool needs_confirmation;
+	bool is_repeated; /* in the proposal that is being compared */
 };
 
 struct search {
@@ -39,7 +50,9 @@ struct search {
 	uint8_t *memory[1 + COUNT_OPTIONS_MAX]; /* of the calls, by option */
 	struct chain_call others[LIMIT_EXECUTED_ACTIONS];
 	struct enactment enacted;
+	uint64_t paid_since_ms;
 	uint32_t stored;
+	size_t stored_bytes;
 	json_t *found;
 };
 
@@ -98,9 +111,7 @@ static uint32_t stored_calls(struct search *s, const struct proposal *p,
 	struct admin_bytes record = {NULL, 0};
 	uint32_t count = 0;
 
-	if ((p->reason != REASON_MAY_HAVE_RUN &&
-	     p->reason != REASON_ABANDONED) ||
-	    s->stored++ >= STORED_MAX)
+	if (s->stored++ >= STORED_MAX || s->stored_bytes > STORED_BYTES_MAX)
 		return 0;
 	if (stored_actions(s->call, p->number, &record) == ERR_OK &&
 	    enactment_read(&s->enacted, call_governance(s->call), p,
@@ -110,23 +121,84 @@ static uint32_t stored_calls(struct search *s, const struct proposal *p,
 		count = chain_calls_of(&s->chain->contracts,
 				       &s->enacted.actions, p->type, 0,
 				       s->others, memory);
+	s->stored_bytes += record.size;
 	free(record.data);
 	return count;
 }
 
-/* Mark the options that have this call. */
-static void mark_options(const struct search *s, struct chain_call call,
-			 bool repeats[1 + COUNT_OPTIONS_MAX])
+static void mark_equal(struct search *s, struct chain_call call)
 {
-	const struct own_call *at =
+	struct own_call *at =
 		bsearch(&call, s->calls, s->count, sizeof(*at), compare_calls);
 
-	if (!at)
+	if (!at || at->is_repeated)
 		return;
 	while (at > s->calls && compare_calls(at - 1, &call) == 0)
 		at--;
 	for (; at < s->calls + s->count && compare_calls(at, &call) == 0; at++)
-		repeats[at->option] = true;
+		at->is_repeated = true;
+}
+
+static int compare_places(const void *left, const void *right)
+{
+	const struct own_call *a = left, *b = right;
+
+	if (a->option != b->option)
+		return a->option < b->option ? -1 : 1;
+	return (a->action > b->action) - (a->action < b->action);
+}
+
+static int compare_own(const void *left, const void *right)
+{
+	const int order = compare_calls(left, right);
+
+	return order != 0 ? order : compare_places(left, right);
+}
+
+/* Add a row for each option with marked calls, and clear the marks. `p` is NULL
+ * for repetitions within the proposal. */
+static void add_rows(struct search *s, const struct proposal *p,
+		     const char *status)
+{
+	const bool is_paid = p && p->state == STATE_EXECUTED;
+	struct own_call *marked = mem_alloc(s->count * sizeof(*marked));
+	json_t *actions = NULL;
+	uint32_t count = 0;
+
+	for (struct own_call *c = s->calls; c < s->calls + s->count; c++) {
+		if (c->is_repeated && (!is_paid || c->needs_confirmation))
+			marked[count++] = *c;
+		c->is_repeated = false;
+	}
+	qsort(marked, count, sizeof(*marked), compare_places);
+	for (const struct own_call *c = marked; c < marked + count; c++) {
+		if (c == marked || c->option != c[-1].option) {
+			if (json_array_size(s->found) == REPEATS_MAX)
+				break;
+			actions = json_array();
+			json_push(s->found,
+				  json_pack("{so*ssso*so}", "proposal",
+					    p ? json_count(p->number) : NULL,
+					    "status", status, "option",
+					    c->option ? json_count(c->option)
+						      : NULL,
+					    "actions", actions));
+		}
+		if (c->needs_confirmation)
+			json_push(actions, json_count(c->action));
+	}
+	free(marked);
+}
+
+/* Other calls can be meant twice, such as an approval of 0 before and after a
+ * swap. Options are not compared with each other, because they are separate
+ * decisions of the voters. */
+static void add_own_repeats(struct search *s)
+{
+	for (struct own_call *c = s->calls + 1; c < s->calls + s->count; c++)
+		c->is_repeated = c->is_payment && c->option == c[-1].option &&
+				 compare_calls(c, c - 1) == 0;
+	add_rows(s, NULL, "own");
 }
 
 static void add_repeats(struct search *s, const struct proposal *p,
@@ -134,32 +206,32 @@ static void add_repeats(struct search *s, const struct proposal *p,
 {
 	uint8_t *memory = NULL;
 	const uint32_t count =
-		p->state == STATE_EXPIRED
+		p->state == STATE_EXPIRED || p->state == STATE_EXECUTED
 			? stored_calls(s, p, &memory)
 			: governance_planned_calls(call_governance(s->call),
 						   s->chain, p->number,
 						   s->others, &memory);
-	bool repeats[1 + COUNT_OPTIONS_MAX] = {false};
 
 	for (uint32_t i = 0; i < count; i++)
-		mark_options(s, normalised(s, &s->others[i]), repeats);
+		mark_equal(s, normalised(s, &s->others[i]));
 	free(memory);
-	for (uint32_t option = 0; option <= COUNT_OPTIONS_MAX; option++)
-		if (repeats[option] && json_array_size(s->found) < REPEATS_MAX)
-			json_push(
-				s->found,
-				json_pack("{sossso*}", "proposal",
-					  json_count(p->number), "status",
-					  status, "option",
-					  option ? json_count(option) : NULL));
+	if (count > 0)
+		add_rows(s, p, status);
 }
 
 /* A later copy does not count until it has passed, because anybody could
  * otherwise put a warning on a ballot. */
 static bool is_candidate(const struct search *s, const struct proposal *p)
 {
-	if (p->state == STATE_QUEUED || p->state == STATE_EXPIRED)
-		return p->number != s->own;
+	if (p->number == s->own)
+		return false;
+	if (p->state == STATE_EXECUTED)
+		return p->ended_ms >= s->paid_since_ms;
+	if (p->state == STATE_EXPIRED)
+		return p->reason == REASON_MAY_HAVE_RUN ||
+		       p->reason == REASON_ABANDONED;
+	if (p->state == STATE_QUEUED)
+		return true;
 	return !proposal_is_election(p) && (s->own == 0 || p->number < s->own);
 }
 
@@ -198,9 +270,25 @@ static void add_own_calls(struct search *s, const struct action_list *actions,
 			       s->others, &s->memory[option]);
 
 	s->calls = mem_resize(s->calls, (s->count + count) * sizeof(*s->calls));
-	for (uint32_t i = 0; i < count; i++)
-		s->calls[s->count++] =
-			(struct own_call){normalised(s, &s->others[i]), option};
+	for (uint32_t i = 0, made = 0; made < count; i++) {
+		const struct action *a = &actions->list[i];
+
+		if (a->kind != ACTION_TRANSFER && !action_is_call(a))
+			continue;
+
+		const struct chain_call *call = &s->others[made++];
+		struct own_call own = {.call = normalised(s, call),
+				       .option = option,
+				       .action = i + 1};
+
+		own.is_payment = a->kind == ACTION_TRANSFER ||
+				 own.call.data.data != call->data.data ||
+				 !u256_is_zero(&a->call.value);
+		own.needs_confirmation =
+			own.is_payment || (a->kind == ACTION_TREASURY_CALL &&
+					   type != TYPE_EMERGENCY);
+		s->calls[s->count++] = own;
+	}
 }
 
 /* Until an election has winners, all its options count. */
@@ -223,7 +311,8 @@ static void list_own_calls(struct search *s, const struct preview *p)
 
 static void search_all(struct search *s)
 {
-	qsort(s->calls, s->count, sizeof(*s->calls), compare_calls);
+	qsort(s->calls, s->count, sizeof(*s->calls), compare_own);
+	add_own_repeats(s);
 	search_states(s, 1U << STATE_QUEUED, "waiting");
 	search_states(s, 1U << STATE_EXPIRED, "unknown");
 	search_states(s,
@@ -231,6 +320,7 @@ static void search_all(struct search *s)
 			      1U << STATE_DECRYPTING | 1U << STATE_COUNTING |
 			      1U << STATE_PASSED,
 		      "open");
+	search_states(s, 1U << STATE_EXECUTED, "paid");
 }
 
 void put_repeats(struct rpc_call *call, json_t *o, const struct preview *p)
@@ -246,10 +336,21 @@ void put_repeats(struct rpc_call *call, json_t *o, const struct preview *p)
 	s = mem_alloc(sizeof(*s));
 	s->call = call;
 	s->own = p->x.decided ? (uint32_t)call_number(call, "proposal", 0) : 0;
+
+	/* The period is fixed at submission, so a ballot's notice stays. */
+	const uint64_t since_ms =
+		s->own ? governance_proposal(call_governance(call), s->own)
+				 ->submitted_ms
+		       : p->x.time_ms;
+
+	s->paid_since_ms = since_ms > PAID_MS ? since_ms - PAID_MS : 0;
 	s->found = json_array();
 	list_own_calls(s, p);
 	if (s->count > 0)
 		search_all(s);
+	/* A ballot does not wait for records that this node still fetches. */
+	if (s->own)
+		call_forget_unread(call);
 	if (json_array_size(s->found) > 0)
 		json_object_set(o, "repeats", s->found);
 	json_decref(s->found);

@@ -143,8 +143,8 @@ struct preview {
 /* The actions that a call with the parameters of proposal.preview means;
  * p->layout is the caller's, also after an error. */
 enum err take_preview(struct rpc_call *call, struct preview *p) MUST_USE;
-/* Set `repeats` if the actions repeat a payment or call of another proposal
- * that may still be executed, or may have been (repeated_payments.c). */
+/* Set `repeats` if the actions repeat a payment or call, of their own or of
+ * another proposal (repeated_payments.c). */
 void put_repeats(struct rpc_call *call, json_t *o, const struct preview *p);
 /* The layout of a proposal's actions; the caller frees its data. */
 enum err stored_actions(struct rpc_call *call, uint32_t proposal,

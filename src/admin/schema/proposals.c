@@ -294,14 +294,18 @@ static const struct rpc_field PROPOSAL_PREVIEW_RESULT[] = {
 	 "With member protection: types that would get a quorum or approval "
 	 "threshold below that of standard, which still applies"},
 	{"repeats[]", "object or absent", UNIT_NONE,
-	 "Up to 16 other proposals with an equal payment or call, which could "
-	 "therefore be made twice; absent if there is no such proposal"},
+	 "Up to 64 repetitions of a payment or call, which could therefore be "
+	 "made twice; absent if there is none"},
 	{"repeats[].proposal", "number or absent", UNIT_ID,
-	 "Number of the proposal"},
+	 "Number of the other proposal; absent for the status own"},
 	{"repeats[].status", "string or absent", UNIT_NONE,
 	 "Its status: waiting (passed, and not executed yet), open (submitted "
-	 "earlier, and not decided yet) or unknown (it may have been "
-	 "executed)"},
+	 "earlier, and not decided yet), unknown (it may have been executed), "
+	 "paid (executed at most 62 days before this submission, or since) or "
+	 "own (an earlier action of this proposal)"},
+	{"repeats[].actions[]", "number or absent", UNIT_ID,
+	 "The repeating actions that their author must confirm, numbered from "
+	 "1: payments and, except in an emergency, calls by the treasury"},
 	{"repeats[].option", "number or absent", UNIT_ID,
 	 "In an election without winners: the option that repeats it, numbered "
 	 "from 1. Each such option has its own row"},

@@ -35,28 +35,38 @@ bool actions_may_repeat(const struct action_list *actions)
 	return false;
 }
 
+struct err_text repeat_text(const json_t *row)
+{
+	const char *status = json_get_text(row, "status");
+	struct err_text out = {"repeats an earlier payment of this proposal"};
+
+	if (strcmp(status, "own") != 0)
+		snprintf(out.text, sizeof(out.text),
+			 "repeats a payment or call of proposal #%" PRIu64
+			 ", which %s",
+			 json_get_number(row, "proposal"),
+			 strcmp(status, "waiting") == 0
+				 ? "has passed and is still waiting"
+			 : strcmp(status, "open") == 0 ? "is not decided yet"
+			 : strcmp(status, "paid") == 0
+				 ? "has already been executed"
+				 : "may have been executed");
+	return out;
+}
+
 void show_repeats(FILE *out, const json_t *preview)
 {
 	const json_t *row;
 	size_t i;
 
 	json_array_foreach (json_object_get(preview, "repeats"), i, row) {
-		const char *status = json_get_text(row, "status");
-
 		if (json_get_number(row, "option"))
 			fprintf(out, "WARNING   option %" PRIu64,
 				json_get_number(row, "option"));
 		else
 			fputs("WARNING   this", out);
-		fprintf(out,
-			" repeats a payment or call of proposal "
-			"#%" PRIu64 ", which %s, so it could be made twice\n",
-			json_get_number(row, "proposal"),
-			strcmp(status, "waiting") == 0
-				? "has passed and is still waiting"
-			: strcmp(status, "open") == 0
-				? "is not decided yet"
-				: "may have been executed");
+		fprintf(out, " %s, so it could be made twice\n",
+			repeat_text(row).text);
 	}
 }
 

@@ -76,6 +76,8 @@ void show_changes(const json_t *preview);
 struct action_list;
 /* Whether a preview of the actions can have `repeats`. */
 bool actions_may_repeat(const struct action_list *actions);
+/* "repeats a payment …", for a row of `repeats` in proposal.preview. */
+struct err_text repeat_text(const json_t *row);
 /* Warn of the proposals that a result of proposal.preview repeats. */
 void show_repeats(FILE *out, const json_t *preview);
 /* What action.simulate answers, or why it did not: {"error": {"message"}}. */

@@ -12,6 +12,7 @@
 #include "cli/signing/action_spec.h"
 #include "cli/signing/address_spec.h"
 #include "cli/signing/assets.h"
+#include "cli/signing/repeats.h"
 #include "cli/signing/requirements.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
@@ -437,6 +438,7 @@ static const struct cli_option OPTIONS[] = {
 	 "Proposal type (default: constitutional for an office, otherwise "
 	 "standard or the type that the actions need)"},
 	OPTIONS_PROPOSAL,
+	OPTION_PAY_AGAIN,
 	{"method", "NAME", false,
 	 "Counting method (required): " CLI_COUNT_METHODS},
 	{"file", "FILE", false,

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "cli/core/input.h"
 #include "cli/elections/decimal.h"
+#include "cli/signing/payment_columns.h"
 #include "counting/count.h"
 
 #include <stdlib.h>
@@ -396,6 +397,22 @@ static enum err read_row(struct form *form, struct sheet *sheet, size_t row,
 	return e;
 }
 
+/* The other columns of a project with a payee must not contradict the options
+ * --chain, --token and --unit. */
+static enum err check_payment(const struct cli *cli, const struct sheet *sheet,
+			      size_t row, struct err_text *text)
+{
+	const char *chain = cli_option(cli, "chain");
+	const char *unit = cli_option(cli, "unit");
+	const char *token = cli_option(cli, "token");
+	struct payment_meaning meaning = {0, unit ? unit : "",
+					  token ? token : "coin"};
+
+	if (chain && !parse_u64(chain, &meaning.chain))
+		meaning.chain = 0;
+	return payment_columns_check(sheet, row, &meaning, text);
+}
+
 static enum err read_sheet(struct form *form, const char *plain,
 			   const char *origin, struct err_text *text)
 {
@@ -423,6 +440,8 @@ static enum err read_sheet(struct form *form, const char *plain,
 		char *label = label_of(sheet, row, source);
 
 		e = read_row(form, sheet, row, label, text);
+		if (!e && *sheet_cell(sheet, row, PAYEE))
+			e = check_payment(form->cli, sheet, row, text);
 		free(label);
 	}
 	form->sheet_rows = sheet_rows(sheet);

@@ -20,6 +20,7 @@
 #include "cli/signing/call_defaults.h"
 #include "cli/signing/newest_version.h"
 #include "cli/signing/payload.h"
+#include "cli/signing/repeats.h"
 #include "cli/signing/requirements.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
@@ -236,6 +237,7 @@ static const struct cli_option PROPOSE_OPTIONS[] = {
 	 "that the actions need)"},
 	OPTIONS_PROPOSAL,
 	OPTION_ACTION,
+	OPTION_PAY_AGAIN,
 	OPTION_ALLOW_UNSUPPORTED,
 	OPTION_VALID,
 	OPTION_NONCE,
@@ -276,7 +278,7 @@ const struct cli_command COMMAND_PROPOSAL_PUBLISH = {
 	.arguments_max = 1,
 	.arguments = "NUMBER",
 	.doc = "Submit a draft for voting",
-	.options = CLI_SIGN_OPTIONS,
+	.options = PAYING_OPTIONS,
 	.output = PROPOSED_OUTPUT,
 	.run = cmd_PROPOSAL_PUBLISH,
 };

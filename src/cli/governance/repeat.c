@@ -4,6 +4,7 @@
 #include "cli/core/render.h"
 #include "cli/governance/proposal.h"
 #include "cli/offices/offices.h"
+#include "cli/signing/repeats.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/verified_proposal.h"
 #include "governance/authority/second_call.h"
@@ -161,7 +162,7 @@ const struct cli_command COMMAND_PROPOSAL_REPEAT = {
 		   "default dates. The next election of an office keeps the "
 		   "candidates, and reopens nominations. Everybody must vote "
 		   "again.",
-	.options = CLI_SIGN_OPTIONS,
+	.options = PAYING_OPTIONS,
 	.output = PROPOSED_OUTPUT,
 	.run = cmd_PROPOSAL_REPEAT,
 };

@@ -5,6 +5,7 @@
 #include "cli/core/options.h"
 #include "cli/offices/offices.h"
 #include "cli/signing/privacy.h"
+#include "cli/signing/repeats.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/verified_proposal.h"
@@ -262,6 +263,7 @@ static const struct cli_option CALL_OPTIONS[] = {
 	 "those that are vacant or due when it opens (default: due, or all if "
 	 "none is due at the start)"},
 	OPTIONS_ITEM(true),
+	OPTION_PAY_AGAIN,
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};

@@ -5,6 +5,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/signing/sign.h"
+#include "cli/signing/sign.h"
 #include "governance/elections/definition.h"
 
 #include <stdio.h>
@@ -108,17 +109,10 @@ static int decimals_of(const json_t *row)
 static json_t *simulate_payment(struct cli *cli, const struct action *payment)
 {
 	const struct action_list one = {.list = payment, .count = 1};
-	const size_t size = actions_size(&one);
-	uint8_t *layout = mem_alloc(size);
-	json_t *params = json_object(), *result, *call;
-	struct writer w;
+	json_t *result = rules_lookup(cli, "action.simulate",
+				      cli_preview_params(&one, TYPE_TREASURY)),
+	       *call;
 
-	writer_init(&w, layout, size);
-	actions_write(&w, &one);
-	json_put(params, "actions", json_hex(layout, size));
-	json_put(params, "type", json_string("treasury"));
-	free(layout);
-	result = rules_lookup(cli, "action.simulate", params);
 	call = json_incref(json_array_get(json_object_get(result, "calls"), 0));
 	json_decref(result);
 	return call;
@@ -156,6 +150,12 @@ int assets_decimals(struct assets *assets, struct cli *cli,
 		    const struct action *payment)
 {
 	return decimals_of(find_token(assets, cli, payment));
+}
+
+const char *assets_symbol(struct assets *assets, struct cli *cli,
+			  const struct action *payment)
+{
+	return json_get_text(find_token(assets, cli, payment), "symbol");
 }
 
 /* A symbol with spaces could imitate the rest of the sentence. */

@@ -32,6 +32,10 @@ bool assets_are_listed(struct assets *assets, struct cli *cli, uint64_t chain);
 int assets_decimals(struct assets *assets, struct cli *cli,
 		    const struct action *payment);
 
+/* Its symbol, or "". Borrowed until the next call. */
+const char *assets_symbol(struct assets *assets, struct cli *cli,
+			  const struct action *payment);
+
 #define ASSETS_AMOUNT_BYTES 192
 /* Write the amount of a token transfer as "1,500 DAI", followed by
  * "(unverified)" if only proposals name the token. Returns false if the

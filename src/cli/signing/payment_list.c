@@ -6,6 +6,7 @@
 #include "cli/core/input.h"
 #include "cli/signing/address_spec.h"
 #include "cli/signing/assets.h"
+#include "cli/signing/payment_columns.h"
 #include "governance/bridge/chain_names.h"
 
 #include <stdio.h>
@@ -135,6 +136,22 @@ static enum err scale_amount(struct list *l, struct action *a, struct numeral n,
 				 "the amount is too large");
 }
 
+#define NUMBERED                                                               \
+	"invoice|invoiceno|invoicenumber|invoiceid|rechnung|facture|factura|"  \
+	"ref|reference|no|nr|number|year|hours|network|networkid"
+
+/* Whether the cell is one of its column, rather than the decimals of an amount.
+ */
+static bool is_own_number(const struct sheet *s, size_t row, unsigned index)
+{
+	bool is_filled = sheet_rows(s) > 1;
+
+	for (size_t i = 0; i < sheet_rows(s); i++)
+		is_filled = is_filled && *sheet_field(s, i, index);
+	return sheet_is_word(sheet_header(s, index), NUMBERED) &&
+	       (is_filled || strlen(sheet_field(s, row, index)) > 3);
+}
+
 /* Without quotes, the end of 1,500 or 2,5 can land in an unused column. */
 static bool is_split(const struct list *l, size_t row)
 {
@@ -144,17 +161,29 @@ static bool is_split(const struct list *l, size_t row)
 	struct numeral n;
 
 	for (unsigned i = 1; i < sheet_width(s); i++) {
-		const char *next = sheet_field(s, row, i);
-
-		if (sheet_field(s, row, i - 1) != amount ||
-		    next == sheet_cell(s, row, CHAIN_ID))
+		if (sheet_field(s, row, i - 1) != amount || sheet_is_used(s, i))
 			continue;
-		snprintf(joined, sizeof(joined), "%.40s,%.40s", amount, next);
+		snprintf(joined, sizeof(joined), "%.40s,%.40s", amount,
+			 sheet_field(s, row, i));
 		return strstr(l->plain, joined) &&
 		       (numeral_read(&n, joined, '.') ||
-			numeral_read(&n, joined, ','));
+			(sheet_decimal(s) != '.' && !is_own_number(s, row, i) &&
+			 numeral_read(&n, joined, ',')));
 	}
 	return false;
+}
+
+static enum err check_columns(struct list *l, const struct action *a,
+			      size_t row, struct err_text *text)
+{
+	const struct action_transfer *t = &a->transfer;
+	const struct payment_meaning meaning = {
+		t->chain,
+		t->has_token ? assets_symbol(&l->assets, l->cli, a)
+			     : chain_coins(t->chain),
+		t->has_token ? sheet_cell(l->sheet, row, ASSET) : "coin"};
+
+	return payment_columns_check(l->sheet, row, &meaning, text);
 }
 
 static enum err read_row(struct list *l, struct action *a, size_t row,
@@ -168,10 +197,6 @@ static enum err read_row(struct list *l, struct action *a, size_t row,
 
 	if (e)
 		return e;
-	if (is_split(l, row))
-		return sheet_fail(s, row, text,
-				  "the amount may continue after the comma; "
-				  "write it like 1500.00");
 	*a = (struct action){.kind = ACTION_TRANSFER,
 			     .transfer.chain = l->chain};
 	if (sheet_has(s, CHAIN_ID) &&
@@ -184,30 +209,11 @@ static enum err read_row(struct list *l, struct action *a, size_t row,
 		       sheet_cell(s, row, TOKEN_TYPE), &cause) ||
 	    scale_amount(l, a, amount, &cause))
 		return sheet_fail(s, row, text, "%s", cause.text);
-	return ERR_OK;
-}
-
-static bool is_same(const struct action_transfer *a,
-		    const struct action_transfer *b)
-{
-	return evm_address_equal(&a->to, &b->to) &&
-	       evm_address_equal(&a->token, &b->token) &&
-	       memcmp(a->amount.b, b->amount.b, U256_BYTES) == 0;
-}
-
-/* A row that was pasted twice would be paid twice. */
-static enum err check_repeats(const struct sheet *s, const struct action *rows,
-			      struct err_text *text)
-{
-	for (size_t row = 1; row < sheet_rows(s); row++)
-		for (size_t first = 0; first < row; first++)
-			if (is_same(&rows[first].transfer, &rows[row].transfer))
-				return sheet_fail(
-					s, row, text,
-					"repeats the payment of line %u; if "
-					"both are intended, add them up",
-					sheet_line(s, first));
-	return ERR_OK;
+	if (is_split(l, row))
+		return sheet_fail(s, row, text,
+				  "the amount may continue after the comma; "
+				  "write it like 1500.00");
+	return check_columns(l, a, row, text);
 }
 
 enum err payment_list_read(struct cli *cli, struct action actions[ACTIONS_MAX],
@@ -242,8 +248,6 @@ enum err payment_list_read(struct cli *cli, struct action actions[ACTIONS_MAX],
 		e = find_only_chain(&l, text);
 	for (size_t row = 0; !e && row < rows; row++)
 		e = read_row(&l, &actions[(*count)++], row, text);
-	if (!e)
-		e = check_repeats(l.sheet, &actions[*count - rows], text);
 	if (!e && l.assets.is_requested)
 		cli_note(cli, "token amounts are converted with the decimals "
 			      "that the node reports");

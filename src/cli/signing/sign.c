@@ -16,6 +16,7 @@
 #include "cli/signing/payload.h"
 #include "cli/signing/proxies.h"
 #include "cli/signing/recipients.h"
+#include "cli/signing/repeats.h"
 #include "cli/signing/requirements.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/submission.h"
@@ -307,43 +308,47 @@ static const struct action_list *actions_of(const struct payload *payload)
 	return &NONE;
 }
 
-/* The actions as proposal.preview and action.simulate take them; NULL when
- * there are none. An act may do what an emergency proposal may. */
-static json_t *preview_params(const struct payload *payload,
-			      struct arena *arena)
+json_t *cli_preview_params(const struct action_list *actions, uint32_t type)
 {
-	const struct action_list *actions = actions_of(payload);
-	uint32_t type = payload->kind == PAYLOAD_SUBMIT ? payload->submit.type
-							: TYPE_EMERGENCY;
+	const size_t size = actions_size(actions);
+	uint8_t *layout = mem_alloc(size);
+	json_t *params = json_object();
 	struct writer w;
-	json_t *params;
-	uint8_t *layout;
-	size_t size;
 
-	if (actions->count == 0)
+	writer_init(&w, layout, size);
+	actions_write(&w, actions);
+	json_put(params, "actions", json_hex(layout, size));
+	json_put(params, "type", json_string(proposal_type_name(type)));
+	free(layout);
+	return params;
+}
+
+/* NULL if there are no actions. An act may do what an emergency proposal may.
+ */
+static json_t *preview_params(const struct payload *payload)
+{
+	json_t *params;
+
+	if (actions_of(payload)->count == 0)
 		return NULL;
-	params = json_object();
-	size = actions_size(actions);
-	layout = arena_alloc(arena, size);
-	if (layout) {
-		writer_init(&w, layout, size);
-		actions_write(&w, actions);
-		json_put(params, "actions", json_hex(layout, size));
-	}
-	if (payload->kind == PAYLOAD_AMEND)
+	params = cli_preview_params(actions_of(payload),
+				    payload->kind == PAYLOAD_SUBMIT
+					    ? payload->submit.type
+					    : TYPE_EMERGENCY);
+	if (payload->kind == PAYLOAD_AMEND) {
+		json_object_del(params, "type");
 		json_put(params, "proposal",
 			 json_count(payload->amend.proposal));
-	else
-		json_put(params, "type", json_string(proposal_type_name(type)));
+	}
 	return params;
 }
 
 /* What the actions would change here, and do on a chain, as far as the node
  * says. */
 static void put_preview(struct cli *cli, json_t *o,
-			const struct payload *payload, struct arena *arena)
+			const struct payload *payload)
 {
-	json_t *params = preview_params(payload, arena), *result;
+	json_t *params = preview_params(payload), *result;
 	struct admin_error error;
 
 	if (!params)
@@ -376,10 +381,9 @@ static void tell_outlook(struct cli *cli, json_t *params, bool with_validators)
 
 /* What would become of the validators, and what a chain would make of it, for
  * whoever is about to send it. */
-static void tell_trial(struct cli *cli, const struct payload *payload,
-		       struct arena *arena)
+static void tell_trial(struct cli *cli, const struct payload *payload)
 {
-	json_t *params = preview_params(payload, arena);
+	json_t *params = preview_params(payload);
 	json_t *actions, *result;
 
 	/* With more of them nobody would know which it is about. */
@@ -435,7 +439,7 @@ static int dry_run(struct cli *cli, const struct signer *s, struct bytes raw,
 		return failed;
 	o = tx_value(&tx);
 	if (!cli->offline)
-		put_preview(cli, o, &tx.payload, arena);
+		put_preview(cli, o, &tx.payload);
 	json_put(o, "raw", json_hex(raw.data, raw.size));
 	return cli_emit(cli, o, show_dry);
 }
@@ -634,6 +638,8 @@ static int transact(struct cli *cli, const struct payload *payload,
 		payload_tell(stderr, payload, cli->recipient, cli->voters);
 	}
 	failed = prepare(cli, &s, payload);
+	if (!failed)
+		failed = repeats_check(cli, payload);
 	if (!failed && !cli->offline && cli->format == FORMAT_TABLE)
 		requirements_show(cli, payload);
 	arena_init(&arena, 2 * CODEC_TX_ARENA_BYTES);
@@ -642,7 +648,7 @@ static int transact(struct cli *cli, const struct payload *payload,
 	if (!failed && !cli->offline && cli->format == FORMAT_TABLE)
 		print_payments(cli, actions_of(payload));
 	if (!failed && !cli->dry_run && cli->format == FORMAT_TABLE)
-		tell_trial(cli, payload, &arena);
+		tell_trial(cli, payload);
 	if (!failed && !cli->offline && cli->format == FORMAT_TABLE)
 		option_trial_warn(cli, actions_of(payload));
 	if (!failed && cli->dry_run && !cli->offline && !cli->remote)
@@ -665,13 +671,10 @@ static int complete_actions(struct cli *cli, const struct payload *payload,
 			    struct action room[ACTIONS_MAX], uint64_t ends_ms)
 {
 	const int failed = upgrades_check(cli, actions, room, ends_ms);
-	struct arena arena;
 
 	if (failed)
 		return failed;
-	arena_init(&arena, CODEC_TX_ARENA_BYTES);
-	proxies_bind(cli, actions, room, preview_params(payload, &arena));
-	arena_fini(&arena);
+	proxies_bind(cli, actions, room, preview_params(payload));
 	return CLI_EXIT_OK;
 }
 

@@ -70,4 +70,7 @@ int cli_transact_show(struct cli *cli, const struct payload *payload);
 struct tx;
 json_t *tx_value(const struct tx *tx);
 
+/* The parameters of proposal.preview and action.simulate for these actions. */
+json_t *cli_preview_params(const struct action_list *actions, uint32_t type);
+
 #endif

@@ -9,14 +9,16 @@ import { CallView } from "./call.js";
 import { digest } from "./digest.js";
 import { lookUp } from "./lookups.js";
 import { describePayment, foldedPayment, paymentList, paymentsHeadline, SENTENCES_MAX } from "./payments.js";
-import { repeatNotices, simulation } from "./simulation.js";
+import { repeatNotices } from "./repeats.js";
+import { simulation } from "./simulation.js";
 
-export { repeatNotices, waitingNotice } from "./simulation.js";
+export { repeatNotices } from "./repeats.js";
+export { waitingNotice } from "./simulation.js";
 
 /** @import { Action, Chain, Effect } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Batch } from "./amounts.js" */
-/** @import { Repeat } from "./simulation.js" */
+/** @import { Repeat } from "./repeats.js" */
 
 /** Gives the first of some actions the description of all.
  * @param {Action[]} actions @param {Child} description @returns {[Action, Child][]} */

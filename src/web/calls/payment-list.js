@@ -1,13 +1,15 @@
 // The reader of a payment list from a spreadsheet, with the columns of src/cli/signing/payment_list.c.
-import { ListError, readSheet } from "../lib/sheet.js";
+import { asWord, ListError, readSheet } from "../lib/sheet.js";
 import { fitsChain, wellKnownChain, withoutPrefix } from "../protocol/chains.js";
 import { checksumAddress } from "../protocol/evm.js";
+import { checkColumns } from "./payment-columns.js";
 
 /** @import { Header, Row, Sheet } from "../lib/sheet.js" */
 /** @import { Action } from "../protocol/actions.js" */
+/** @import { Claim } from "./lookups.js" */
 
 /** @typedef {{chains: string[], most: number,
- *	decimalsOf: (chain: string, token: string) => Promise<number | null | undefined>}} Treasury */
+ *	describe: (chain: string, token: string) => Promise<Claim | undefined>}} Treasury */
 
 const COLUMNS = {
 	to: ["recipient", "receiver", "to"],
@@ -23,6 +25,7 @@ const NUMERALS = {
 	",": /^\+?(?=.*\d)(\d*|[1-9]\d{0,2}([.'’\p{Zs}])\d{3}(?:\2\d{3})*)(?:,(\d+))?$/u,
 };
 const NUMERAL_LENGTH = 120;
+const NUMBERED = /^(invoice(no|number|id)?|rechnung|facture|factura|ref|reference|no|nr|number|year|hours|network|networkid)$/;
 
 /** The decimal marks with which the cell is a number. @param {string} [cell] */
 const marksOf = (cell = "") => Object.keys(NUMERALS).filter((mark) => cell.length <= NUMERAL_LENGTH && NUMERALS[mark].test(cell));
@@ -32,14 +35,18 @@ function decimalMark({ header: { at }, rows }) {
 	const [mark] = rows.map(({ cells }) => marksOf(cells[at.amount])).find(({ length }) => length === 1) ?? [];
 	const open = rows.find(({ cells }) => marksOf(cells[at.amount]).length && /[.,]/.test(cells[at.amount]));
 	if (!mark && open) throw new ListError("payments.ambiguous", open.line, open.cells[at.amount]);
-	return mark ?? ".";
+	return mark;
 }
 
 /** Without quotes, the end of 1,500 or 2,5 can land in an unused column.
- * @param {Row} row @param {Header} header @param {string} text */
-function refuseSplit({ line, cells }, { at, separator }, text) {
-	const joined = `${cells[at.amount]},${cells[at.amount + 1]}`;
-	if (separator === "," && at.chain !== at.amount + 1 && marksOf(joined).length && text.includes(joined))
+ * @param {Row} row @param {Sheet} sheet @param {string} text @param {string | undefined} mark */
+function refuseSplit({ line, cells }, { header, rows }, text, mark) {
+	const next = header.at.amount + 1;
+	const joined = `${cells[next - 1]},${cells[next]}`;
+	const isOwnNumber = NUMBERED.test(asWord(header.cells[next])) &&
+		(cells[next]?.length > 3 || (rows.length > 1 && rows.every((each) => each.cells[next])));
+	const marks = marksOf(joined).filter((each) => each === "." || (mark !== "." && !isOwnNumber));
+	if (header.separator === "," && !Object.values(header.at).includes(next) && marks.length && text.includes(joined))
 		throw new ListError("payments.ambiguous", line, joined);
 }
 
@@ -96,24 +103,23 @@ function sheetOf(text) {
 
 /** Throws a ListError that names the first faulty line.
  * @param {string} text @param {Treasury} treasury @returns {Promise<Action[]>} */
-export async function readPayments(text, { chains, most, decimalsOf }) {
+export async function readPayments(text, { chains, most, describe }) {
 	const sheet = sheetOf(text.replace(/\r\n?/g, "\n"));
 	const { header, rows } = sheet;
 	if (!rows.length || rows.length > most) throw new ListError("payments.count", header.line, most);
 	const mark = decimalMark(sheet);
-	/** @type {Map<string | null, number | null | undefined>} */
-	const decimals = new Map([[null, COIN_DECIMALS]]);
+	/** @type {Map<string, Claim | undefined>} */
+	const tokens = new Map();
 	/** @type {Action[]} */
 	const actions = [];
 	for (const row of rows) {
-		refuseSplit(row, header, text);
 		const { chain, token, to, amount } = readRow(row, header, actions.length ? [actions[0].chain] : chains);
-		if (token && !decimals.has(token)) decimals.set(token, await decimalsOf(chain, token));
-		const places = decimals.get(token);
-		if (typeof places !== "number") throw new ListError("payments.decimals", row.line, `${token}`);
-		const units = baseUnits(amount, mark, places, row.line);
-		const first = actions.findIndex((other) => other.to === to && other.token === token && other.amount === units);
-		if (first >= 0) throw new ListError("payments.repeated", row.line, rows[first].line);
+		if (token && !tokens.has(token)) tokens.set(token, await describe(chain, token));
+		const { decimals, symbol } = token ? tokens.get(token) ?? {} : { decimals: COIN_DECIMALS, symbol: wellKnownChain(chain)?.coin ?? "coins" };
+		if (typeof decimals !== "number") throw new ListError("payments.decimals", row.line, `${token}`);
+		const units = baseUnits(amount, mark ?? ".", decimals, row.line);
+		refuseSplit(row, sheet, text, mark);
+		checkColumns(row, header, chain, [symbol ?? "", token ?? "coin"]);
 		actions.push({ kind: "transfer", chain, token, to, amount: units });
 	}
 	return actions;

@@ -6,7 +6,7 @@ import { failedImport } from "../lib/on-demand.js";
 import { session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { balanceOf } from "../parts/assets.js";
-import { fold, said } from "../parts/basics.js";
+import { button, fold, notice, row, said } from "../parts/basics.js";
 import { field, input } from "../parts/form.js";
 import { problem } from "../parts/problem.js";
 import { CHAIN_ACTIONS_MAX, isCall } from "../protocol/actions.js";
@@ -26,9 +26,9 @@ const QUOTED_LENGTH = 200;
 function translate(error) {
 	if (!(error instanceof BatchRefused)) throw error;
 	if (error.reason === "encoding") throw new Mistake("error.encoding");
-	const { row = 0, found = "", expected = "" } = error.facts;
+	const { row: number = 0, found = "", expected = "" } = error.facts;
 	throw new Mistake(/** @type {Phrase} */ (`refused.${error.reason}`), {
-		row,
+		row: number,
 		expected,
 		found: error.reason === "chain" ? chainName(found) : withoutOverrides(`${found}`).slice(0, QUOTED_LENGTH),
 		type: term("type", "constitutional"),
@@ -66,18 +66,33 @@ async function readFile(file, chains) {
 	return importPayments(file, {
 		chains: chains.map(({ chain }) => chain),
 		most: CHAIN_ACTIONS_MAX,
-		decimalsOf: async (chain, token) => (balanceOf(chains, chain, token) ?? (await claimOf(chain, token)))?.decimals,
+		describe: async (chain, token) => balanceOf(chains, chain, token) ?? claimOf(chain, token),
 	});
 }
 
-/** @param {File} file @param {ActionList} list */
-async function addFile(file, list) {
+/** A file with the name or a recipient of an earlier file may be its correction, so the member chooses.
+ * @param {File} file @param {ActionList} list @param {HTMLElement} status */
+async function addFile(file, list, status) {
 	const actions = await readFile(file, list.context.chains);
-	// Choosing a file again would otherwise pay everybody twice.
-	const isTwin = list.value.some((each) => typeof each !== "number" && each.actions &&
-		(each.name === file.name || JSON.stringify(each.actions) === JSON.stringify(actions)));
-	if (isTwin) throw new Mistake("refused.twice");
-	list.add("imported", { name: file.name, actions });
+	const files = list.editors().flatMap((editor) => {
+		const { origin } = editor;
+		return typeof origin !== "number" && origin.actions ? { editor, name: `${origin.name}`, earlier: origin.actions } : [];
+	});
+	if (files.some(({ earlier }) => JSON.stringify(earlier) === JSON.stringify(actions))) throw new Mistake("refused.twice");
+	const payees = new Set(actions.map((each) => each.to ?? each.target));
+	const similar = files.filter(({ name, earlier }) =>
+		name === file.name || earlier.some((/** @type {Action} */ each) => payees.has(each.to ?? each.target)));
+	/** @param {HTMLElement} [replaced] */
+	function add(replaced) {
+		fill(status);
+		replaced?.remove();
+		list.add("imported", { name: file.name, actions });
+	}
+	if (!similar.length) return add();
+	return fill(status, notice("warn", h("p", "", said(t("batch.corrects", { name: file.name }))), row(
+		similar.map(({ editor, name }) => button(said(t("batch.replace", { name })), () => add(editor))),
+		button(t("batch.keepBoth"), () => add()),
+	)));
 }
 
 /** @param {ActionList} list */
@@ -87,7 +102,7 @@ export function importField(list) {
 	control.onchange = async () => {
 		const file = control.files?.[0];
 		fill(status);
-		if (file) await addFile(file, list).catch((error) => fill(status, problem(error)));
+		if (file) await addFile(file, list, status).catch((error) => fill(status, problem(error)));
 		control.value = "";
 	};
 	return h("div", "field", field(t("batch.import"), control), status);

@@ -3,7 +3,7 @@ import { fill, h } from "../lib/dom.js";
 import { decimal, moment } from "../lib/format.js";
 import { rich, t, term } from "../lib/words.js";
 import { address, asset, isListed, money } from "../parts/assets.js";
-import { fold, link, notice, quiet, said } from "../parts/basics.js";
+import { fold, notice, quiet, said } from "../parts/basics.js";
 import { concise } from "../parts/concise.js";
 import { change } from "../parts/effects.js";
 import { argumentsOf } from "../protocol/abi.js";
@@ -13,7 +13,6 @@ import { amountOf, claimedAsset, isSameAddress, isUnverified, series } from "./a
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Batch, Run } from "./amounts.js" */
 
-/** @typedef {{proposal: number, status: string, option?: number}} Repeat */
 /** @typedef {{cause: string, reason: string, next_ms: string | null, last_ms: string | null,
  *	set_aside: boolean, stop_requested: boolean}} Waiting */
 
@@ -80,14 +79,6 @@ function failure(reason, batch) {
 		return h("code", "", said(reason));
 	return h("p", "", rich("trial.short", { has: amountOf(batch, has, token), needs: amountOf(batch, needs, token) }));
 }
-
-/** @param {Repeat[]} repeats */
-export const repeatNotices = (repeats) =>
-	repeats.map(({ proposal, status }) => {
-		const named = { proposal: link(`/proposal/${proposal}`, t("proposal.number", { number: proposal })) };
-		const phrase = status === "waiting" ? "repeat.waiting" : status === "open" ? "repeat.open" : "repeat.unknown";
-		return notice("warn", h("p", "", rich(phrase, named)));
-	});
 
 /** @param {Waiting} waiting */
 function waitingLines({ cause, reason, next_ms, last_ms, set_aside, stop_requested }) {

@@ -147,7 +147,7 @@
  * "params.list": {params: Parameter[]},
  * "proposal.list": Paged & {proposals: Row[]},
  * "proposal.preview": {effects: Effect[], concentration?: Concentration, thresholds?: Thresholds[], raised_types?: string[], overridden_types?: string[],
- *	repeats?: import("../calls/simulation.js").Repeat[], error: {name: string, message: string} | null},
+ *	repeats?: import("../calls/repeats.js").Repeat[], error: {name: string, message: string} | null},
  * "register.act": Act & {invitations: {invitation: string, account: Maybe,
  *	name: Maybe, state: Maybe}[]},
  * "register.acts": Paged & {acts: Act[]},

@@ -1,4 +1,5 @@
 // The form that plans a meeting. One transaction has the whole agenda, as it was previewed.
+import { repeatConfirmation } from "../calls/repeats.js";
 import { checkName } from "../lib/checks.js";
 import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
@@ -131,7 +132,11 @@ export async function planPage() {
 		const plan = { ...dated, items: await list.read(dated.starts_ms) };
 		if (!isMe(chair)) await checkName(chair);
 		const buttons = [submit(t(conveners_needed > 1 ? "meeting.submit" : "meeting.announce")), button(t("edit"), () => steps.edit())];
-		steps.preview(form("call", await preview(plan, chair), buttons, () => call(plan, writing)));
+		const repeats = await repeatConfirmation(plan.items);
+		steps.preview(form("call", [await preview(plan, chair), repeats.element], buttons, async () => {
+			await repeats.check();
+			await call(plan, writing);
+		}));
 	});
 	/** @type {Steps} */
 	const steps = new Steps(writing);

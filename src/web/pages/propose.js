@@ -1,6 +1,7 @@
 // Page for writing a proposal or editing a draft. The member previews it as
 // voters will see it, and signs the previewed content.
 import { completeCalls } from "../calls/proposing.js";
+import { repeatConfirmation } from "../calls/repeats.js";
 import { electionEditor, purposeMenu } from "../election/editor.js";
 import { completeOptions, electionPreview } from "../election/preview.js";
 import { splitDiscussion } from "../lib/discussion.js";
@@ -170,12 +171,13 @@ function steps(composer, proposal) {
 				await completeOptions(definitionOf(written), written.type);
 			}
 			written.actions = await completeCalls(written.actions, written.type);
-			const shown = await preview(written);
+			const [shown, repeats] = await Promise.all([preview(written), repeatConfirmation([written])]);
 			place.preview(
 				form(
 					"propose",
 					[
 						shown,
+						repeats.element,
 						doubts.map((word) => notice("warn", t(word))),
 						await duplicateNotice(written.title),
 						await depositNote(),
@@ -187,6 +189,7 @@ function steps(composer, proposal) {
 						button(t("edit"), () => place.edit()),
 					],
 					async ({ value }) => {
+						if (value !== "draft") await repeats.check();
 						const number = await sign(
 							written,
 							proposal,

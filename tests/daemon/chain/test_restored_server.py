@@ -183,7 +183,7 @@ def test_payment_is_not_repeated_while_the_endpoint_is_down(context: Context, re
     assert "before you repeat a payment" in execution(net, paid)["cause"]
     again, = propose(net, [pay(main, FRIEND, 5)])
     expect("the warning", node.rpc("proposal.preview", proposal=again)["repeats"],
-           [{"proposal": paid, "status": "unknown"}])
+           [{"proposal": paid, "status": "unknown", "actions": [1]}])
 
 
 def test_lost_postponement_blocks_no_emergency(context: Context) -> None:

@@ -148,8 +148,6 @@ def test_payment_lists_and_odd_input(context):
     for row in (f"{OTHER},1,", f"{OTHER},-1,coin", f"{OTHER},0,coin", "bob,1,coin", f"{OTHER},1,{MODULE}",
                 f"{OTHER},0.{1:019},coin", f'{OTHER},"1,500",coin'):
         expect_in(".CSV:2: ", listed(f"to,amount,token\n{row}\n", code=1)["error"]["message"])
-    expect_in(".CSV:4: repeats the payment of line 2", listed(
-        f"to,amount,token\n{OTHER},1,coin\n{OTHER},2,coin\n{OTHER},1.0,coin\n", code=1)["error"]["message"])
     expect_in('or "coin"', listed(f"to,amount,token\n{OTHER},1,ETH\n", code=1)["error"]["message"])
     unclear = f"to;amount;token;note\n{OTHER};1,500;coin;Käse\n"
     expect_in("--decimal point", listed(unclear, code=1)["error"]["message"])

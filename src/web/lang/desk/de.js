@@ -81,11 +81,13 @@ const phrases = {
 	"payments.decimals": "Zeile {line}: Der Server meldet keine Dezimalstellen für {value}. Prüfen Sie die Adresse des Tokens.",
 	"payments.header": "Die Liste muss mit einer Kopfzeile mit den Spalten „recipient“, „amount“ und „token“ beginnen.",
 	"payments.other": "Zeile {line}: „{value}“ ist keine Zahlung. Entfernen Sie die Zeile.",
+	"payments.otherAsset": "Zeile {line}: „{value}“ ist nicht das, worin gezahlt würde. Den Betrag darin angeben und die Spalte entfernen.",
+	"payments.otherChain": "Zeile {line}: „{value}“ ist nicht die Chain der Zahlung. Dort die Chain-ID eintragen oder die Zeile entfernen.",
 	"payments.places": "Zeile {line}: Diese Währung hat nur {value} Dezimalstellen.",
-	"payments.repeated": "Zeile {line} wiederholt die Zahlung aus Zeile {value}. Falls beide gewollt sind, in einer Zeile zusammenfassen.",
 	"payments.to": "Zeile {line}: „{value}“ ist keine gültige Adresse auf dieser Chain.",
 	"payments.token": "Zeile {line}: „{value}“ ist weder die Adresse eines Tokens noch „coin“.",
 	"payments.type": "Zeile {line}: „token_type“ muss für einen Token „erc20“ und für den Coin „native“ sein.",
+	"payments.unpayable": "Zeile {line}: Laut „{value}“ ist dies vielleicht nicht zu zahlen. Die Zeile entfernen, oder die Spalte, falls doch.",
 };
 
 export default phrases;

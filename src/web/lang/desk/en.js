@@ -79,11 +79,13 @@ const phrases = {
 	"payments.decimals": "Line {line}: the server reports no decimals for {value}. Check the token’s address.",
 	"payments.header": "The list must start with a header that has the columns “recipient”, “amount” and “token”.",
 	"payments.other": "Line {line}: “{value}” is not a payment. Remove the line.",
+	"payments.otherAsset": "Line {line}: “{value}” differs from the asset that would be paid. Give the amount in that asset, and remove the column.",
+	"payments.otherChain": "Line {line}: “{value}” differs from the chain of the payment. Write the chain ID there, or remove the line.",
 	"payments.places": "Line {line}: this asset has only {value} decimal places.",
-	"payments.repeated": "Line {line} repeats the payment of line {value}. If both are intended, add them up in one line.",
 	"payments.to": "Line {line}: “{value}” is not a valid address on this chain.",
 	"payments.token": "Line {line}: “{value}” is neither a token’s address nor “coin”.",
 	"payments.type": "Line {line}: “token_type” must be “erc20” for a token, or “native” for the coin.",
+	"payments.unpayable": "Line {line}: “{value}” suggests that this is not to be paid. Remove the line, or the column if it is to be paid.",
 };
 
 export default phrases;

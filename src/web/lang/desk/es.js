@@ -81,11 +81,13 @@ const phrases = {
 	"payments.decimals": "Línea {line}: el servidor no indica los decimales de {value}. Compruebe la dirección del token.",
 	"payments.header": "La lista debe empezar por un encabezado con las columnas «recipient», «amount» y «token».",
 	"payments.other": "Línea {line}: «{value}» no es un pago. Elimine la línea.",
+	"payments.otherAsset": "Línea {line}: «{value}» no coincide con el activo que se pagaría. El importe debe darse en ese activo, sin esa columna.",
+	"payments.otherChain": "Línea {line}: «{value}» no coincide con la cadena del pago. Debe indicarse ahí el ID de la cadena, o quitarse la línea.",
 	"payments.places": "Línea {line}: este activo solo tiene {value} decimales.",
-	"payments.repeated": "La línea {line} repite el pago de la línea {value}. Si ambos son intencionados, deben sumarse en una sola línea.",
 	"payments.to": "Línea {line}: «{value}» no es una dirección válida en esta cadena.",
 	"payments.token": "Línea {line}: «{value}» no es la dirección de un token ni «coin».",
 	"payments.type": "Línea {line}: «token_type» debe ser «erc20» para un token, o «native» para la moneda.",
+	"payments.unpayable": "Línea {line}: según «{value}», quizá no debe pagarse. Debe quitarse la línea, o la columna si el pago procede.",
 };
 
 export default phrases;

@@ -81,11 +81,13 @@ const phrases = {
 	"payments.decimals": "Ligne {line} : le serveur n’indique pas les décimales de {value}. Vérifiez l’adresse du jeton.",
 	"payments.header": "La liste doit commencer par un en-tête avec les colonnes « recipient », « amount » et « token ».",
 	"payments.other": "Ligne {line} : « {value} » n’est pas un paiement. Supprimez la ligne.",
+	"payments.otherAsset": "Ligne {line} : « {value} » diffère de l’actif qui serait payé. Indiquez le montant dans cet actif et retirez la colonne.",
+	"payments.otherChain": "Ligne {line} : « {value} » diffère de la chaîne du paiement. Écrivez-y l’identifiant de la chaîne, ou retirez la ligne.",
 	"payments.places": "Ligne {line} : cet actif n’a que {value} décimales.",
-	"payments.repeated": "La ligne {line} répète le paiement de la ligne {value}. Si les deux sont voulus, additionnez-les sur une seule ligne.",
 	"payments.to": "Ligne {line} : « {value} » n’est pas une adresse valide sur cette chaîne.",
 	"payments.token": "Ligne {line} : « {value} » n’est ni l’adresse d’un jeton ni « coin ».",
 	"payments.type": "Ligne {line} : « token_type » doit valoir « erc20 » pour un jeton, ou « native » pour la monnaie native.",
+	"payments.unpayable": "Ligne {line} : d’après « {value} », ce paiement n’est peut-être pas dû. Retirez la ligne, ou la colonne s’il est dû.",
 };
 
 export default phrases;

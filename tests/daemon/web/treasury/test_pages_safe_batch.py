@@ -136,8 +136,27 @@ def test_repeated_payment_is_named(dao: Dao) -> None:
         texts = ["needs 4,000 TEST, but the treasury has only 1,000 TEST"]
         texts += ["repeats a payment or call of proposal No. 1"] * (number - 1)
         app.says(*texts)
+        if number > 1:
+            app.refuses("Submit for a vote", "tick its box if it is intended")
+            app.click("form[name=propose] input[type=checkbox]")
         app.press("Submit for a vote")
         app.says("Cast my vote", *texts)
+
+
+def test_corrected_file_replaces_the_earlier_one(dao: Dao) -> None:
+    """Keeping both files pays a shared row twice, which needs a confirmation."""
+    app = dao.app
+    dao.sign_in(ADA, "/propose")
+    app.enter("Title", "April")
+    for amount, choice in (30, None), (300, "Replace “Transactions Batch.json”"), (40, "Keep both"):
+        dao.upload(dao.payments(PEOPLE[:2], 3_500_000) + dao.payments(PEOPLE[2:3], amount * MILLION))
+        if choice:
+            app.press(choice)
+        app.says(f"totalling {amount + 7} TEST")
+    app.lacks("totalling 37 TEST")
+    app.press("Preview")
+    app.says("makes the same payment more than once. Actions: 4, 5.")
+    app.refuses("Submit for a vote", "repeats a payment")
 
 
 def test_look_alike_payments(dao: Dao) -> None:

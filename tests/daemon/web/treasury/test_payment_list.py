@@ -4,10 +4,11 @@ from lib.context import SOURCE
 from lib.npm import require_node, run
 
 SCRIPT = r"""import assert from "node:assert/strict";
+import fs from "node:fs";
 import { readPayments } from "./src/web/calls/payment-list.js";
 const [to, token, other] = ["1", "2", "3"].map((digit) => `0x${digit.repeat(40)}`);
 const read = (text, chains = ["1"]) =>
-    readPayments(text, { chains, most: 3, decimalsOf: async (_, address) => address === token ? 6 : null })
+    readPayments(text, { chains, most: 3, describe: async (_, address) => address === token ? { decimals: 6, symbol: "TEST" } : {} })
         .catch(({ note }) => `${note.phrase.split(".")[1]} ${note.line}`);
 for (const text of [
     `token_type,token_address,receiver,amount,id\nerc20,${token},${to},1500.25,\nnative,,${to},2,`,
@@ -37,13 +38,20 @@ for (const [text, expected, chains] of [
     [`to,token,amount,token_type\n${to},${token},1,nft`, "type 2"],
     [head + good, "chain 2", ["1", "10"]],
     [`chain,${head}1,${good}10,${good}`, "chain 3", ["1", "10"]],
-    [`${head}${good}${to},coin,2\n${to},Coin,1.50`, "repeated 4"],
     [head + good.repeat(4), "count 1"],
     [head, "count 1"],
     [good, "header 1"],
     [good + head + good, "header 1"],
 ])
     assert.equal(await read(text, chains), expected, text);
+
+// test_payment_lists.py gives the same cases to the command line.
+const words = { A: to, B: other, TOKEN: token, CHAIN: "1", SYMBOL: "test" };
+for (const { name, text, amounts, refused } of JSON.parse(fs.readFileSync("tests/lib/payment_lists.json", "utf8"))) {
+    const result = await read(text.replace(/@([A-Z]+)/g, (_, word) => words[word]));
+    if (refused) assert.equal(result, `${refused} 2`, name);
+    else assert.deepEqual(result.map?.((each) => `${each.amount / (each.token ? 1e6 : 1e18)}`), amounts, `${name}: ${result}`);
+}
 """
 
 

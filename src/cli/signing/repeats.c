@@ -1,0 +1,193 @@
+#include "cli/signing/repeats.h"
+
+#include "admin/json/json.h"
+#include "base/assert.h"
+#include "cli/core/render.h"
+#include "cli/signing/sign.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+/* The numbers of actions, of an election's options, or of a meeting's items. */
+#define NUMBERS_MAX 256U
+#define LIST_BYTES  ((size_t)NUMBERS_MAX * 24U)
+
+const struct cli_option PAYING_OPTIONS[] = {
+	OPTION_AS, OPTION_PAY_AGAIN, OPTION_VALID, OPTION_NONCE, OPTIONS_END};
+
+/* For each number, 1 + the newest proposal that it repeats. 1 stands for a
+ * repetition within the proposal, and 0 for none. */
+struct repetitions {
+	uint64_t newest[1 + NUMBERS_MAX];
+};
+
+static void add(struct repetitions *r, uint64_t number, uint64_t proposal)
+{
+	if (number <= NUMBERS_MAX && r->newest[number] <= proposal)
+		r->newest[number] = proposal + 1;
+}
+
+static bool take_number(uint64_t *out, const char **text)
+{
+	char *end;
+
+	if (!isdigit((unsigned char)**text))
+		return false;
+	*out = strtoull(*text, &end, 10);
+	*text = end;
+	return *out <= UINT32_MAX;
+}
+
+/* Read the number after `mark`, if the text starts with that mark. */
+static bool take_optional(uint64_t *out, const char **text, char mark)
+{
+	if (**text != mark)
+		return true;
+	++*text;
+	return take_number(out, text);
+}
+
+/* "1-3@12,5" */
+static bool read_confirmed(struct repetitions *out, const char *text)
+{
+	do {
+		uint64_t first, last, proposal = 0;
+
+		if (!take_number(&first, &text))
+			return false;
+		last = first;
+		if (!take_optional(&last, &text, '-') ||
+		    !take_optional(&proposal, &text, '@') || first == 0 ||
+		    last < first || last > NUMBERS_MAX)
+			return false;
+		while (first <= last)
+			add(out, first++, proposal);
+	} while (*text++ == ',');
+	return text[-1] == '\0';
+}
+
+static void write_list(char out[LIST_BYTES], const struct repetitions *r)
+{
+	FILE *list = fmemopen(out, LIST_BYTES, "w");
+
+	assert(list);
+	for (unsigned first = 1, last; first <= NUMBERS_MAX; first = last + 1) {
+		last = first;
+		while (last < NUMBERS_MAX &&
+		       r->newest[last + 1] == r->newest[first])
+			last++;
+		if (r->newest[first] == 0)
+			continue;
+		fprintf(list, "%s%u", ftell(list) > 0 ? "," : "", first);
+		if (last > first)
+			fprintf(list, "-%u", last);
+		if (r->newest[first] > 1)
+			fprintf(list, "@%" PRIu64, r->newest[first] - 1);
+	}
+	(void)fclose(list);
+}
+
+struct check {
+	struct cli *cli;
+	struct repetitions confirmed, found;
+	struct err_text first; /* of those that are not confirmed */
+};
+
+static void take(struct check *c, const json_t *row, const char *noun,
+		 uint64_t number)
+{
+	const uint64_t proposal = json_get_number(row, "proposal");
+
+	add(&c->found, number, proposal);
+	if (c->first.text[0] ||
+	    (number <= NUMBERS_MAX && c->confirmed.newest[number] > proposal))
+		return;
+	(void)err_set(&c->first, ERR_REPEATED_PAYMENT, "%s %" PRIu64 " %s",
+		      noun, number, repeat_text(row).text);
+}
+
+/* `params` is stolen. `item` is the number of a meeting's item, or 0. */
+static int search(struct check *c, json_t *params, uint32_t item)
+{
+	const json_t *row, *action;
+	json_t *preview;
+	size_t i, k;
+	const int failed =
+		cli_call(c->cli, "proposal.preview", params, &preview);
+
+	if (failed)
+		return failed;
+	json_array_foreach (json_object_get(preview, "repeats"), i, row) {
+		const uint64_t option = json_get_number(row, "option");
+
+		json_array_foreach (json_object_get(row, "actions"), k,
+				    action) {
+			if (item > 0)
+				take(c, row, "item", item);
+			else if (option > 0)
+				take(c, row, "option", option);
+			else
+				take(c, row, "action",
+				     (uint64_t)json_integer_value(action));
+		}
+	}
+	json_decref(preview);
+	return CLI_EXIT_OK;
+}
+
+static int search_actions(struct check *c, const struct action_list *actions,
+			  uint32_t type, uint32_t item)
+{
+	return actions_may_repeat(actions)
+		       ? search(c, cli_preview_params(actions, type), item)
+		       : CLI_EXIT_OK;
+}
+
+static int search_payload(struct check *c, const struct payload *p)
+{
+	int failed = CLI_EXIT_OK;
+
+	/* A draft pays nothing, and is checked when it is published. */
+	if (p->kind == PAYLOAD_SUBMIT && !p->submit.draft)
+		return search_actions(c, &p->submit.actions, p->submit.type, 0);
+	if (p->kind == PAYLOAD_COUNCIL_ACT)
+		return search_actions(c, &p->council_act.actions,
+				      TYPE_EMERGENCY, 0);
+	if (p->kind == PAYLOAD_PUBLISH)
+		return search(
+			c, cli_params_number("proposal", p->publish.proposal),
+			0);
+	for (uint32_t i = 0;
+	     p->kind == PAYLOAD_MEETING && i < p->meeting.item_count && !failed;
+	     i++)
+		failed = search_actions(c, &p->meeting.items[i].actions,
+					p->meeting.items[i].type, i + 1);
+	return failed;
+}
+
+int repeats_check(struct cli *cli, const struct payload *payload)
+{
+	struct check c = {.cli = cli};
+	char list[LIST_BYTES] = "", hint[LIST_BYTES + ERR_TEXT_BYTES];
+	const char *confirmed;
+	int failed;
+
+	if (!cli_takes(cli, "pay-again") || cli_signs_offline(cli))
+		return CLI_EXIT_OK;
+	confirmed = cli_option(cli, "pay-again");
+	if (confirmed && !read_confirmed(&c.confirmed, confirmed))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--pay-again needs the list that the "
+				     "refusal prints, such as 1-3@12,5");
+	failed = search_payload(&c, payload);
+	if (failed || !c.first.text[0])
+		return failed;
+	write_list(list, &c.found);
+	(void)snprintf(hint, sizeof(hint),
+		       "remove the repeated payments, or confirm those that "
+		       "are intended; all of them: --pay-again %s",
+		       list);
+	return cli_fail_with(cli, ERR_REPEATED_PAYMENT, c.first.text, hint);
+}

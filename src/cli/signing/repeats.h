@@ -1,0 +1,24 @@
+/* The refusal of a payment that the node reports as a repetition, unless its
+ * author confirms it (doc/guide/treasury.md). */
+#ifndef BCAI_CLI_SIGNING_REPEATS_H
+#define BCAI_CLI_SIGNING_REPEATS_H
+
+#include "cli/core/cli.h"
+#include "governance/proposals/actions.h"
+
+#define OPTION_PAY_AGAIN                                                       \
+	{                                                                      \
+		"pay-again", "LIST", false,                                    \
+			"Confirm repeated payments as intended, as the "       \
+			"refusal names them: 1-3@12 confirms that actions 1 "  \
+			"to 3 repeat proposal 12 or an earlier one"            \
+	}
+
+/* That option, and those of every command that signs. */
+extern const struct cli_option PAYING_OPTIONS[];
+
+/* Check what a proposal, a council act or a meeting's items would pay. Returns
+ * the exit code. Does nothing in a command without that option. */
+int repeats_check(struct cli *cli, const struct payload *payload);
+
+#endif

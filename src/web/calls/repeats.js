@@ -1,0 +1,58 @@
+// Payments that the node reports as repetitions: their notices, and their author's confirmation.
+import { fill, h } from "../lib/dom.js";
+import { Mistake } from "../lib/mistake.js";
+import { ask } from "../lib/session.js";
+import { rich, t } from "../lib/words.js";
+import { link, notice } from "../parts/basics.js";
+import { tick } from "../parts/form.js";
+import { encodeActions, isOnChain } from "../protocol/actions.js";
+
+/** @import { Action } from "../protocol/actions.js" */
+/** @import { Phrase } from "../lib/words.js" */
+
+/** @typedef {{proposal?: number, status: string, option?: number, actions: number[]}} Repeat */
+
+/** @param {Repeat} repeat */
+function sentence({ proposal, status, option, actions }) {
+	const named = { proposal: link(`/proposal/${proposal}`, t("proposal.number", { number: `${proposal}` })) };
+	const numbers = !option && actions.length > 0 && ` ${t("repeat.actions", { numbers: actions.join(", ") })}`;
+	return h("span", "", rich(/** @type {Phrase} */ (`repeat.${status}`), named), numbers);
+}
+
+/** @param {Repeat[]} repeats */
+export const repeatNotices = (repeats) => repeats.map((each) => notice("warn", h("p", "", sentence(each))));
+
+/** @param {{title: string, type?: string, actions?: Action[]}} item @returns {Promise<(Repeat & {title: string})[]>} */
+async function repeatsOf({ title, type = "standard", actions = [] }) {
+	if (!actions.some((each) => isOnChain(each) || each.kind === "election")) return [];
+	const { repeats = [] } = await ask("proposal.preview", { type, actions: encodeActions(actions) });
+	return repeats.filter((each) => each.actions.length).map((each) => ({ ...each, title }));
+}
+
+/** A box for each repetition in a proposal, or in a meeting's items. `check` throws unless all are ticked. It searches
+ * again, because another proposal may have been submitted since the preview.
+ * @param {Parameters<typeof repeatsOf>[0][]} items */
+export async function repeatConfirmation(items) {
+	const element = h("div", "stack");
+	/** @type {Map<string, HTMLInputElement>} */
+	const boxes = new Map();
+	async function search() {
+		const repeats = (await Promise.all(items.map(repeatsOf))).flat();
+		const rows = repeats.map((each) => {
+			const key = JSON.stringify({ ...each, status: "" });
+			const box = boxes.get(key) ?? h("input", { type: "checkbox", "data-transient": true });
+			boxes.set(key, box);
+			const subject = [items.length > 1 && each.title, each.option && `#${each.option}`].filter(Boolean).join(" ");
+			return { box, label: tick(box, [subject && `${subject}: `, sentence(each), " ", h("strong", "", t("repeat.confirm"))]) };
+		});
+		fill(element, rows.map(({ label }) => label));
+		return rows.every(({ box }) => box.checked);
+	}
+	await search();
+	return {
+		element,
+		async check() {
+			if (!(await search())) throw new Mistake("repeat.refused");
+		},
+	};
+}
