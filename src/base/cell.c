@@ -44,7 +44,10 @@ static const char *const HEADERS[] = {
 		"heuredefin|heuredeladernieremodification|horadeinicio|"
 		"horadefinalizacion|horadelaultimamodificacion|totalpoints|"
 		"totalscore|quizfeedback|dateutc|authoripfshash|kommentar|"
-		"commentaire|comentario",
+		"commentaire|comentario|remark|remarks|anycomments|anyremarks|"
+		"othercomments|additionalcomments|furthercomments|kommentare|"
+		"bemerkung|bemerkungen|anmerkung|anmerkungen|commentaires|"
+		"remarque|remarques|observations|comentarios|observaciones",
 };
 
 #define TOTAL_WORDS                                                            \

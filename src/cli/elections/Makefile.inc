@@ -32,6 +32,8 @@ libcli_a_SOURCES += \
 	src/cli/elections/read_csv.c \
 	src/cli/elections/read_debian.c \
 	src/cli/elections/read_snapshot.c \
+	src/cli/elections/csv_contests.c \
+	src/cli/elections/csv_contests.h \
 	src/cli/elections/csv_table.c \
 	src/cli/elections/csv_table.h \
 	src/cli/elections/csv_weights.c \

@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "base/cell.h"
 #include "base/fold.h"
+#include "cli/elections/csv_contests.h"
 
 #include <strings.h>
 
@@ -42,7 +43,7 @@ uint32_t csv_ordinal(const char *text)
 
 /* --- Roles --- */
 
-static bool is_listed(const json_t *list, const char *text)
+bool csv_is_listed(const json_t *list, const char *text)
 {
 	const json_t *entry;
 	size_t i;
@@ -104,7 +105,7 @@ static void find_times(struct csv_table *t)
 
 		for (unsigned i = 0; i < count && i < t->width; i++) {
 			if (*cell && cell_is_time(cell) &&
-			    !is_listed(t->r->hints->candidates, cell))
+			    !csv_is_listed(t->r->hints->candidates, cell))
 				has_time[i] = true;
 			else if (*cell)
 				has_other[i] = true;
@@ -128,16 +129,13 @@ static void find_times(struct csv_table *t)
 static bool assign(struct csv_table *t, const char *name, enum csv_role role,
 		   bool with_grid)
 {
-	const size_t size = strlen(name);
 	bool found = false;
 
 	for (unsigned i = 0; i < t->width; i++) {
 		const char *header = t->columns[i].header;
 
-		if (strncasecmp(header, name, size) == 0 &&
-		    (!header[size] ||
-		     (with_grid && size &&
-		      header[size + strspn(header + size, " ")] == '['))) {
+		if (strcasecmp(header, name) == 0 ||
+		    (with_grid && csv_is_of_contest(header, name))) {
 			t->columns[i].role = role;
 			found = true;
 		}
@@ -269,7 +267,7 @@ static bool read_headers(struct csv_table *t)
 	/* Whoever ignores this column describes the table by options. */
 	t->is_snapshot = has_header(t, SNAPSHOT_HEADER) &&
 			 has_header(t, "voting_power") &&
-			 !is_listed(t->r->hints->ignored, SNAPSHOT_HEADER);
+			 !csv_is_listed(t->r->hints->ignored, SNAPSHOT_HEADER);
 	for (unsigned i = 0; i < t->width; i++)
 		t->columns[i].role = role_of(t, i);
 	return true;

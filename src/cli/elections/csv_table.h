@@ -50,6 +50,9 @@ bool csv_read_weights(struct csv_table *t, unsigned places);
 bool csv_load_row(struct csv_table *t, size_t row);
 bool csv_has_voter(const struct csv_table *t);
 
+/* Whether the list of strings has `text`, in any case. */
+bool csv_is_listed(const json_t *list, const char *text);
+
 /* The number in "2nd", "Second choice", "Rank 2" or "2. Wahl", or 0. */
 uint32_t csv_ordinal(const char *text);
 

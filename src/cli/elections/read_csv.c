@@ -7,6 +7,7 @@
 #include "base/cell.h"
 #include "base/fold.h"
 #include "base/text.h"
+#include "cli/elections/csv_contests.h"
 
 #include <ctype.h>
 #include <strings.h>
@@ -62,10 +63,11 @@ struct csv {
 	unsigned identified; /* rows after the first that name a voter */
 	bool is_first_identified;
 	bool choices;
-	bool is_terminated;	    /* the current cell ends in a semicolon */
-	bool has_words, has_scores; /* marks such as x; numbers above 1 */
-	json_t *folded;		    /* folded name: option from 1 */
-	json_t *spellings; /* cell: its number, to fold each spelling once */
+	bool is_terminated; /* the current cell ends in a semicolon */
+	bool has_scores;    /* numbers above 1 */
+	const char *worded; /* the first column with a mark such as x */
+	json_t *folded;	    /* folded name: option from 1 */
+	json_t *spellings;  /* cell: its number, to fold each spelling once */
 };
 
 static bool is_abstention(const char *cell)
@@ -86,45 +88,6 @@ static bool is_abstention(const char *cell)
 }
 
 /* --- The header --- */
-
-/* Form tools name the columns of a grid "Question [Row]". Keep the row. */
-static bool strip_question(struct csv *c)
-{
-	const char *first = NULL;
-	size_t size = 0;
-	unsigned matching = 0;
-
-	for (unsigned i = 0; i < c->t.width; i++) {
-		const char *header = c->t.columns[i].header;
-		const char *open = strrchr(header, '[');
-
-		if (c->t.columns[i].role != ROLE_VOTES || !open ||
-		    header[strlen(header) - 1] != ']')
-			continue;
-		if (!first) {
-			first = header;
-			size = (size_t)(open - header) + 1;
-		}
-		matching += strncmp(header, first, size) == 0;
-	}
-	if (matching < 2)
-		return true;
-	if (matching != c->t.roles[ROLE_VOTES])
-		return parser_fail(
-			c->r,
-			"the columns belong to several questions; "
-			"select one with --column, or use --ignore-column");
-	for (unsigned i = 0; i < c->t.width; i++) {
-		char *header = c->t.columns[i].header;
-
-		if (c->t.columns[i].role == ROLE_VOTES) {
-			header[strlen(header) - 1] = '\0';
-			memmove(header, header + size,
-				strlen(header + size) + 1);
-		}
-	}
-	return true;
-}
 
 /* Case, accents, spacing and a final full stop do not distinguish names. */
 static char *name_key(const char *name)
@@ -272,7 +235,7 @@ static bool read_header(struct csv *c)
 	const json_t *name;
 	size_t n;
 
-	if (!strip_question(c))
+	if (!csv_take_contest(&c->t))
 		return false;
 	json_array_foreach (hints->candidates, n, name) {
 		if (!add_option(c, json_string_value(name)))
@@ -384,7 +347,8 @@ static bool parse_value(struct csv *c, uint64_t *value, const char *cell,
 	const char *label = number_label(cell, ranks);
 
 	*value = ranks ? csv_ordinal(cell) : sheet_is_word(cell, YES_WORDS);
-	c->has_words = c->has_words || (*value && !ranks);
+	if (*value && !ranks && !c->worded)
+		c->worded = header;
 	if (*value || is_blank(c, cell) ||
 	    (!ranks && sheet_is_word(cell, NO_WORDS)))
 		return true;
@@ -421,11 +385,14 @@ static bool read_value(struct csv *c, const struct csv_column *column,
 				   "rows are options, transpose the table",
 				   cell, column->header, f->option_count);
 	c->has_scores = c->has_scores || value > 1;
-	if (c->has_scores && c->has_words)
+	if (c->has_scores && c->worded)
 		return parser_fail(
-			c->r, "the table mixes marks such as \"x\" with "
-			      "numbers above 1; delete any totals row, and use "
-			      "--ignore-column for columns without votes");
+			c->r,
+			"the table mixes marks such as \"x\", in the column "
+			"\"%.30s\", with numbers above 1; delete any totals "
+			"row, and use --ignore-column for columns without "
+			"votes",
+			c->worded);
 	return parser_mark(c->r, column->number, value);
 }
 

@@ -61,6 +61,31 @@ def test_count_one_column(context: Any) -> None:
         assert count(context, either, options)["weight"] == weight
 
 
+@pytest.mark.parametrize("form", ["{}!!{}", "{}: {}", "{} - {}", "{} [{}]", "Vote: {} \u2013 {}"])
+def test_count_several_contests(context: Any, form: str) -> None:
+    """Several contests are refused, in any order of their columns, until --column selects one."""
+    columns = [form.format(*pair) for pair in (("Chair", "Ann"), ("Treasurer", "Cy"), ("Treasurer", "Di"))]
+    table = ",".join(["ballot_id", "precinct", *columns]) + "\nb-1,,1,0,1\nb-2,,1,0,1\nb-3,,1,1,0\n"
+    refused(context, [(table, method, "belong to several questions") for method in ("approval", "schulze")])
+    contest = "Vote: Treasurer" if form.startswith("Vote") else "Treasurer"
+    assert totals(count(context, table, f"approval --column '{contest}'")) == {"Cy": "1", "Di": "2"}
+    declared = " ".join(f"--candidate '{column}'" for column in columns)
+    assert list(totals(count(context, table, f"approval {declared}"))) == columns
+
+
+def test_count_labels_and_remarks(context: Any) -> None:
+    """A party or a time is no contest, and a column of remarks is ignored with a note."""
+    for names in ["Ann - Green", "Bo - Green", "Cy: Red"], ["Mon 10:00", "Mon 10:30", "Tue 9:00"]:
+        assert list(totals(count(context, ",".join(names) + "\nx,,\nx,x,\n", "approval"))) == names
+    table = "Ann,Bo,{}\n5,2,yes\n4,0,\n1,3,too long\n"
+    result = count(context, table.format("Remarks"), "score")
+    assert totals(result) == {"Ann": "10", "Bo": "5"}
+    assert 'The column "Remarks" is ignored.' in result["assumptions"]
+    refused(context, [(table.format("Happy?"), "score", 'in the column "Happy?"'),
+                      ("Chair!!Ann,Treasurer!!Cy\n1,1\n", "approval", '--column "Chair"'),
+                      ("a," * 16384 + "a\n1\n", "approval", "limit of 16,384 cells")])
+
+
 def test_count_abstentions(context: Any) -> None:
     answers = ["I abstain", "I ABSTAIN.", "I'd like to abstain", "Abstain (no vote)", "Blank vote",
                "Ich enthalte mich", "Enthalten", "Je m\u2019abstiens", "Me abstengo", "Abstención",
