@@ -44,7 +44,7 @@ static void on_cell(void *data, size_t size, void *context)
 	const char *cell = size ? text_trim(data) : "";
 
 	if (r->count == ROWS_CELLS_MAX) {
-		r->fault = "the row has too many cells";
+		r->fault = "the row has more than the limit of 16,384 cells";
 		return;
 	}
 	r->cells[r->count++] = mem_copy(cell, strlen(cell) + 1);

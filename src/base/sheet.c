@@ -522,6 +522,25 @@ static enum err take_open_row(struct sheet *s, const struct rows *r,
 	return ERR_OK;
 }
 
+/* The search for the header ends at such a row, which would hide the cause. */
+static enum err check_width(const struct sheet *s, const char *plain,
+			    const char *separators, struct err_text *text)
+{
+	enum err e = ERR_OK;
+
+	for (const char *c = separators; !e && *c; c++) {
+		struct rows r;
+
+		rows_init(&r, plain, *c);
+		for (unsigned n = 0; n <= TITLE_ROWS_MAX && rows_next(&r);)
+			n++;
+		if (r.fault && r.count == ROWS_CELLS_MAX)
+			e = fail(s, r.line, text, "%s", r.fault);
+		rows_fini(&r);
+	}
+	return e;
+}
+
 static enum err find_header(struct sheet *s, const char *plain,
 			    const char *declared, struct err_text *text)
 {
@@ -533,7 +552,8 @@ static enum err find_header(struct sheet *s, const char *plain,
 		s->header.separator = shape.separator;
 		s->header.line = shape.line;
 		s->is_doubtful = shape.is_doubtful;
-		return ERR_OK;
+		return check_width(
+			s, plain, *declared ? declared : OPEN_SEPARATORS, text);
 	}
 	for (const char *c = *declared ? declared : SEPARATORS; *c; c++)
 		try_separator(s, plain, *c);
@@ -541,6 +561,9 @@ static enum err find_header(struct sheet *s, const char *plain,
 		return fail(s, 1, text,
 			    "the file is JSON, not a table; use -o csv to "
 			    "write a table");
+	if (!s->header.separator &&
+	    check_width(s, plain, *declared ? declared : SEPARATORS, text))
+		return ERR_MALFORMED;
 	return check_header(s, text);
 }
 

@@ -230,20 +230,41 @@ static enum err take_event(struct walk *w, const yaml_event_t *event)
 	return take_node(w, event);
 }
 
+static void copy_line(char *out, size_t size, const char *yaml, size_t line)
+{
+	for (size_t i = 0; i < line && strchr(yaml, '\n'); i++)
+		yaml = strchr(yaml, '\n') + 1;
+	snprintf(out, size, "%.*s", (int)strcspn(yaml, "\n"), yaml);
+}
+
 /* YAML reads the brackets of an unquoted [::1]:7946 as a list. */
 static enum err check_brackets(const char *yaml, size_t line,
 			       struct err_text *text)
 {
 	char start[256];
 
-	for (size_t i = 0; i < line && strchr(yaml, '\n'); i++)
-		yaml = strchr(yaml, '\n') + 1;
-	snprintf(start, sizeof(start), "%.*s", (int)strcspn(yaml, "\n"), yaml);
+	copy_line(start, sizeof(start), yaml, line);
 	if (fnmatch("*[-:] \\[*:*]:[0-9]*", start, 0) != 0)
 		return ERR_OK;
 	return err_set(text, ERR_CONFIG,
 		       "line %zu: invalid YAML; put an IPv6 address in quotes, "
 		       "as in \"[::1]:7946\"",
+		       line + 1);
+}
+
+/* Text that is copied from a web page can have a no-break space, which YAML
+ * takes for a letter. */
+static enum err check_spaces(const char *yaml, size_t line,
+			     struct err_text *text)
+{
+	char start[256];
+
+	copy_line(start, sizeof(start), yaml, line);
+	if (!strstr(start, ":\xc2\xa0"))
+		return ERR_OK;
+	return err_set(text, ERR_CONFIG,
+		       "line %zu: invalid YAML; replace the no-break space "
+		       "after the colon with an ordinary space",
 		       line + 1);
 }
 
@@ -269,6 +290,14 @@ enum err outline_read(struct outline *out, const char *yaml,
 				    : check_brackets(yaml,
 						     parser.problem_mark.line,
 						     text);
+			if (!e)
+				e = check_spaces(yaml, parser.context_mark.line,
+						 text);
+			/* In the first line, the key begins a scalar. */
+			if (!e && parser.problem_mark.line > 0)
+				e = check_spaces(yaml,
+						 parser.problem_mark.line - 1,
+						 text);
 			break;
 		}
 		e = take_event(&w, &event);

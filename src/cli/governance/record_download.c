@@ -23,6 +23,8 @@
 
 #define RECORD_BYTES_MAX  (256U << 20)
 #define RECORD_VALUES_MAX 16000000U
+/* Nearly all values of a record are long hex strings. */
+#define VALUE_BYTES_MIN 10U
 
 #define PAUSE_MS 200U
 /* The proof of an account is about twenty times as long as its ballot. */
@@ -510,6 +512,16 @@ void record_show_height(const char *height)
 	       show_thousands(height));
 }
 
+/* Tiny values would take many times the memory of a genuine record. */
+static size_t values_max(size_t bytes)
+{
+	const size_t most = bytes / VALUE_BYTES_MIN;
+
+	if (most < JSON_BOUNDS_VALUES)
+		return JSON_BOUNDS_VALUES;
+	return most < RECORD_VALUES_MAX ? most : RECORD_VALUES_MAX;
+}
+
 enum err record_read_file(json_t **file, const char *path,
 			  struct err_text *text)
 {
@@ -520,7 +532,7 @@ enum err record_read_file(json_t **file, const char *path,
 		e = text_read_once(&plain, path, RECORD_BYTES_MAX, NULL, text);
 	if (e)
 		return e;
-	e = json_bounds_check(cli_bytes(plain), RECORD_VALUES_MAX,
+	e = json_bounds_check(cli_bytes(plain), values_max(strlen(plain)),
 			      text_origin(path), text);
 	if (!e)
 		*file = json_loads(plain, JSON_REJECT_DUPLICATES, NULL);

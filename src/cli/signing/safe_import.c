@@ -76,6 +76,17 @@ static bool take_gas(uint64_t *gas, char *words)
 	return true;
 }
 
+/* A shell user quotes a name with spaces, although it needs no quotes here. */
+static void unquote(char *path)
+{
+	const size_t size = strlen(path);
+
+	if (size > 2 && strchr("\"'", path[0]) && path[size - 1] == path[0]) {
+		memmove(path, path + 1, size - 2);
+		path[size - 2] = '\0';
+	}
+}
+
 enum err safe_import(struct cli *cli, const char *words,
 		     struct action actions[ACTIONS_MAX],
 		     struct call_omitted omitted[ACTIONS_MAX], uint32_t *count,
@@ -91,6 +102,7 @@ enum err safe_import(struct cli *cli, const char *words,
 		return err_set(
 			text, ERR_USAGE,
 			"--action 'import': expected: import FILE [gas=N]");
+	unquote(path);
 	if (payment_list_has_suffix(path)) {
 		memset(omitted + *count, 0,
 		       (ACTIONS_MAX - *count) * sizeof(*omitted));

@@ -73,7 +73,7 @@ class Dao:
             "version": "1.0", "chainId": str(self.chain.id), "transactions": rows,
             "meta": {"name": "März", "createdFromSafeAddress": self.safe}, **fields},
             indent=2, ensure_ascii=False), encoding, newline="\r\n")
-        return f"import {self.path}"
+        return f'import "{self.path}"'
 
     def submit(self, action, *options, code=0):
         return self.node.cli("proposal", "submit", "--as", "henry_dao", "--title", "Batch",

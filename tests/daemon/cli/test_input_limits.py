@@ -332,7 +332,8 @@ def test_input_limits_of_memory(context):
         low = programs.tight_limit("genesis show node/genesis.json")
         daemon_low = programs.tight_limit("bcai-govd --data-dir node --check-config")
         programs.write("rows.csv", "name,stake\n" + "a,1\n" * 4_000_000)
-        programs.write("record.json", MANY)
+        programs.write("many.json", MANY)
+        programs.write("record.json", '{"a":[' + "{}," * 499_000 + "{}]}")
         programs.write("wide/genesis.json", "\ufeff" + " " * (56 * MIB))
         before = programs.files()
         for line in ("genesis show", "init --data-dir new --chain-id x --accounts",
@@ -344,6 +345,7 @@ def test_input_limits_of_memory(context):
         error = json.loads(programs.expect("-o json tally 1 --record record.json", 1,
                                            "record.json", kib=low))["error"]
         assert error["name"] == "no_memory", error
+        programs.expect("tally 1 --record many.json", 1, "limit of 1500001 JSON values", kib=low)
         programs.expect("bcai-govd --data-dir wide --check-config", 1,
                         "out of memory", "wide/genesis.json", kib=daemon_low)
         programs.expect_unchanged(before)
