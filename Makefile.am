@@ -63,6 +63,7 @@ include src/node/notify/Makefile.inc
 include src/cli/Makefile.inc
 include src/cli/mail/Makefile.inc
 include src/cli/postgres/Makefile.inc
+include src/cli/report/Makefile.inc
 include src/cli/server/Makefile.inc
 include src/cli/elections/Makefile.inc
 include src/cli/fleet/Makefile.inc

@@ -60,6 +60,7 @@ libcli_a_SOURCES = \
 	src/cli/core/options.c src/cli/core/options.h \
 	src/cli/core/people.c src/cli/core/people.h \
 	src/cli/core/retry.c src/cli/core/retry.h \
+	src/cli/core/saved_responses.c src/cli/core/saved_responses.h \
 	src/cli/core/verdict.c src/cli/core/verdict.h \
 	src/cli/core/process.c src/cli/core/process.h \
 	src/cli/core/render.c src/cli/core/render.h \
@@ -147,6 +148,7 @@ libcli_a_SOURCES = \
 	src/cli/governance/stats.c \
 	src/cli/governance/record_download.c \
 	src/cli/governance/record_download.h \
+	src/cli/governance/record_source.c src/cli/governance/record_source.h \
 	src/cli/governance/anonymous_ballots.c \
 	src/cli/governance/hidden_record.c src/cli/governance/hidden_record.h \
 	src/cli/governance/calls.c src/cli/governance/calls.h \

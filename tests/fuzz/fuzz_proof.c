@@ -10,6 +10,7 @@
 #include "admin/proven/proof.h"
 #include "admin/proven/proven.h"
 #include "admin/proven/recount.h"
+#include "admin/proven/recount_report.h"
 #include "base/assert.h"
 #include "cli/remote/sse.h"
 #include "ledger/statetree_undo.h"
@@ -99,10 +100,18 @@ static void try_answer(const struct proven_method *m, const json_t *params,
 	genesis_fini(&genesis);
 }
 
+static void doubt_some(const void *context, json_t *members)
+{
+	(void)context;
+	for (size_t i = 0; i < json_array_size(members); i += 2)
+		json_put(json_array_get(members, i), "doubted", json_true());
+}
+
 /* Recount against the network that the file itself specifies. */
 static void try_recount(const json_t *file)
 {
 	const struct epoch_proofs epochs = {NULL, 0};
+	struct record_report report = {doubt_some};
 	struct bulletin bulletin = {0};
 	struct err_text text;
 	struct hash hash;
@@ -112,8 +121,10 @@ static void try_recount(const json_t *file)
 	genesis_init(&genesis);
 	if (proof_read_network(&genesis, &accounts, &hash, file, &text) &&
 	    !recount_record(&tally, &bulletin, file, &epochs,
-			    &(struct recount_subject){&hash, 1, NULL}, &text))
+			    &(struct recount_subject){&hash, 1, NULL, &report},
+			    &text))
 		json_decref(tally);
+	report_fini(&report);
 	bulletin_fini(&bulletin);
 	genesis_fini(&genesis);
 }

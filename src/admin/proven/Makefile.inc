@@ -22,6 +22,9 @@ libadmin_a_SOURCES += \
 	src/admin/proven/recount_relations.h \
 	src/admin/proven/recount_parts.c src/admin/proven/recount_parts.h \
 	src/admin/proven/recount_hidden.c src/admin/proven/recount_hidden.h \
+	src/admin/proven/recount_influence.c src/admin/proven/recount_influence.h \
+	src/admin/proven/recount_members.c src/admin/proven/recount_members.h \
+	src/admin/proven/recount_report.c src/admin/proven/recount_report.h \
 	src/admin/proven/recount_marks.c src/admin/proven/recount_marks.h \
 	src/admin/proven/recount_outcome.c src/admin/proven/recount_outcome.h \
 	src/admin/proven/recount_signatures.c src/admin/proven/recount_signatures.h \

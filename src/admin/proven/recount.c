@@ -12,6 +12,7 @@
 #include "admin/proven/recount_marks.h"
 #include "admin/proven/recount_outcome.h"
 #include "admin/proven/recount_relations.h"
+#include "admin/proven/recount_report.h"
 #include "admin/proven/recount_signatures.h"
 #include "base/arena.h"
 #include "base/hex.h"
@@ -550,10 +551,29 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 	return ERR_OK;
 }
 
+static void describe(const struct recount *c, json_t *tally, const json_t *file,
+		     const struct recorded_vote *record,
+		     const struct recount_subject *subject)
+{
+	const struct verified_vote vote = {record,
+					   file,
+					   tally,
+					   &c->anonymous,
+					   c->decision ? &c->progress : NULL,
+					   c->decision};
+
+	json_put(tally, "represented", report_represented(record));
+	if (subject->cast)
+		json_put(tally, "statuses",
+			 ballot_statuses(subject->cast, record));
+	if (subject->report)
+		report_fill(subject->report, &vote);
+}
+
 /* Frees and nulls *tally after an error. */
 static enum err check_voters(struct recount *c, json_t **tally,
 			     const json_t *file,
-			     const struct cast_ballots *cast)
+			     const struct recount_subject *subject)
 {
 	const struct recorded_vote record = {&c->state,	 &c->proposal,
 					     c->closed,	 c->ballots,
@@ -563,8 +583,8 @@ static enum err check_voters(struct recount *c, json_t **tally,
 	if (e) {
 		json_decref(*tally);
 		*tally = NULL;
-	} else if (cast) {
-		json_put(*tally, "statuses", ballot_statuses(cast, &record));
+	} else {
+		describe(c, *tally, file, &record, subject);
 	}
 	json_decref(record.signed_ballots);
 	return e;
@@ -602,7 +622,7 @@ enum err recount_record(json_t **out, struct bulletin *bulletin,
 	if (!e)
 		e = conclude(c, out, json_object_get(file, "texts"));
 	if (!e)
-		e = check_voters(c, out, file, subject->cast);
+		e = check_voters(c, out, file, subject);
 	json_decref(c->state.records);
 	json_decref(c->closed);
 	json_decref(c->ballots);

@@ -11,19 +11,22 @@
 #define VOTE_RECORD_FORMAT "bcai-gov/vote-record/1"
 
 struct cast_ballots;
+struct record_report;
 
 struct recount_subject {
 	const struct hash *genesis;
 	uint64_t number;
 	/* Unless NULL, the result has `statuses` (ballot_status.h). */
 	const struct cast_ballots *cast;
+	/* Filled unless NULL (recount_report.h). */
+	struct record_report *report;
 };
 
 /* Verify the untrusted vote record `file`, whose validator set proofs are
  * `epochs`. The caller owns *out, which contains the proven fields of
- * tally.get, `id`, `checkpoint_height` and `ballots`, and the `result` of a
- * counted election. Returns ERR_CHECK_FAILED with a text that names the failed
- * check.
+ * tally.get, `id`, `checkpoint_height`, `ballots` and `represented`, and the
+ * `result` of a counted election. Returns ERR_CHECK_FAILED with a text that
+ * names the failed check.
  *
  * A hidden vote fills the empty `bulletin`, and adds `verified` to *out, and
  * `plaintexts` if it is a decrypted secret vote. The caller calls

@@ -86,6 +86,7 @@ static const enum cli_command_id OTHER_LISTS[] = {
 	CLI_CONFIG_SHOW,   CLI_COUNT,	       CLI_DOCTOR,
 	CLI_ELECTION_SHOW, CLI_KEY_LIST,       CLI_MONITOR_ALERTS,
 	CLI_PARAMS,	   CLI_TESTNET_STATUS, CLI_VALIDATORS,
+	CLI_VOTE_REPORT,
 };
 
 static bool prints_list(const struct cli *cli)
@@ -401,6 +402,9 @@ static const struct {
 	{CLI_VOTER_LIST, "account,name,stake,reputation,eligible,"
 			 "participation.voted,participation.eligible,"
 			 "stake_maturing,power_unknown"},
+	{CLI_VOTE_REPORT,
+	 "index,account,name,signing_key,by_proxy,proxy,proxy_name,"
+	 "weight,delegated,vote,listed,list_line,list_name"},
 	{CLI_VOTE_ANONYMOUS, "proposal,position,choice,marks,spoiled"},
 	{CLI_VOTE_LIST, "account,name,choice,weight,stake,reputation,height,"
 			"position,nonce,changes,reason,proposal,delegated,"

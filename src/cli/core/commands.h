@@ -87,6 +87,7 @@ enum cli_group {
 	X(VOTE) \
 	X(VOTE_LIST) \
 	X(VOTE_ANONYMOUS) \
+	X(VOTE_REPORT) \
 	X(DELEGATE_SET) \
 	X(DELEGATE_CLEAR) \
 	X(DELEGATE_LIST) \

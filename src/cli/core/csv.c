@@ -8,6 +8,7 @@
 #include "cli/core/columns.h"
 #include "cli/core/names.h"
 #include "cli/core/render.h"
+#include "cli/core/saved_responses.h"
 #include "governance/prose.h"
 #include "cli/core/amounts.h"
 #include "cli/core/choices.h"
@@ -462,7 +463,8 @@ static void print_row(const struct cli *cli, json_t *columns, const json_t *row)
  * vote. It is not a token amount, so omit it. */
 static void drop_stake_of_heads(struct cli *cli, json_t *columns)
 {
-	if (json_object_get(columns, "stake") && cli->client &&
+	if (json_object_get(columns, "stake") &&
+	    (cli->client || saved_responses_are_used()) &&
 	    cli_counts_heads(cli)) {
 		json_object_del(columns, "stake");
 		json_object_del(columns, "reputation");

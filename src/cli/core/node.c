@@ -8,6 +8,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
+#include "cli/core/saved_responses.h"
 #include "cli/remote/remote.h"
 #include "governance/actions/descriptor.h"
 #include "ledger/genesis.h"
@@ -124,6 +125,8 @@ static enum err open_socket(struct cli *cli, struct admin_error *error)
 enum err cli_ask_raw(struct cli *cli, const char *method, json_t *params,
 		     json_t **result, struct admin_error *error)
 {
+	if (saved_responses_are_used())
+		return saved_responses_ask(method, params, result, error);
 	if (cli->remote)
 		return remote_ask(cli->remote, method, params, result, error);
 	*result = NULL;

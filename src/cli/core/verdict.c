@@ -35,28 +35,44 @@ static json_t *error_value(const struct admin_error *error)
 			 "hint", json_cstring(error->hint));
 }
 
-int verdict_emit(struct cli *cli, json_t *report,
-		 void (*table)(struct cli *cli, const json_t *report),
-		 const struct proof_gap *gap)
+bool verdict_refuses(const struct cli *cli, const struct proof_gap *gap,
+		     struct admin_error *error)
+{
+	if (gap->why.text[0] == '\0' ||
+	    (gap->is_certified && verdict_trusts_validators(cli)))
+		return false;
+	cli_error_set(error, ERR_NOT_PROVEN, gap->why.text);
+	if (gap->why.hint)
+		snprintf(error->hint, sizeof(error->hint), "%s", gap->why.hint);
+	return true;
+}
+
+int verdict_emit_error(struct cli *cli, json_t *report,
+		       void (*table)(struct cli *cli, const json_t *report),
+		       const struct admin_error *error)
 {
 	const bool is_json =
 		cli->format == FORMAT_JSON || cli->format == FORMAT_NDJSON;
-	const bool is_proven = gap->why.text[0] == '\0';
-	struct admin_error error;
 
-	json_put(report, "proven", json_boolean(is_proven));
-	if (is_proven || (gap->is_certified && verdict_trusts_validators(cli)))
-		return cli_emit(cli, report, table);
-	cli_error_set(&error, ERR_NOT_PROVEN, gap->why.text);
-	if (gap->why.hint)
-		snprintf(error.hint, sizeof(error.hint), "%s", gap->why.hint);
 	if (is_json)
-		json_put(report, "error", error_value(&error));
+		json_put(report, "error", error_value(error));
 
 	const int failed = cli_emit(cli, report, table);
 
 	fflush(stdout);
 	if (failed)
 		return failed;
-	return is_json ? (int)cli_exit_of(error.code) : cli_fail(cli, &error);
+	return is_json ? (int)cli_exit_of(error->code) : cli_fail(cli, error);
+}
+
+int verdict_emit(struct cli *cli, json_t *report,
+		 void (*table)(struct cli *cli, const json_t *report),
+		 const struct proof_gap *gap)
+{
+	struct admin_error error;
+
+	json_put(report, "proven", json_boolean(gap->why.text[0] == '\0'));
+	return verdict_refuses(cli, gap, &error)
+		       ? verdict_emit_error(cli, report, table, &error)
+		       : cli_emit(cli, report, table);
 }

@@ -31,6 +31,13 @@ bool gap_certified(struct proof_gap *gap, const char *remedy,
 	__attribute__((format(printf, 3, 4)));
 
 bool verdict_trusts_validators(const struct cli *cli);
+/* Whether there is a gap that the user has not accepted. Then sets *error. */
+bool verdict_refuses(const struct cli *cli, const struct proof_gap *gap,
+		     struct admin_error *error);
+/* Like cli_emit, followed by the error, which JSON output has as a field. */
+int verdict_emit_error(struct cli *cli, json_t *report,
+		       void (*table)(struct cli *cli, const json_t *report),
+		       const struct admin_error *error);
 
 /* Like cli_emit, and adds the field `proven` to `report`. A gap that the user
  * has not accepted gives the error not_proven after the report. JSON output

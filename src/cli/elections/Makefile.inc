@@ -41,6 +41,8 @@ libcli_a_SOURCES += \
 	src/cli/elections/rank_points.c \
 	src/cli/elections/rank_points.h \
 	src/cli/elections/read_pabulib.c \
+	src/cli/elections/named_result.c \
+	src/cli/elections/named_result.h \
 	src/cli/elections/parser.c \
 	src/cli/elections/parser.h \
 	src/cli/elections/plausibility.c \

@@ -8,6 +8,7 @@
 #include "cli/elections/marking.h"
 #include "cli/elections/parser.h"
 #include "cli/elections/write_file.h"
+#include "cli/governance/record_source.h"
 #include "cli/signing/privacy.h"
 #include "governance/elections/progress.h"
 
@@ -229,7 +230,7 @@ static int export_ballots(struct export_job *x)
 		return cli_fail_code(x->cli, ERR_USAGE, x->text.text);
 	if (!json_is_object(x->result)) {
 		err_set(&x->text, ERR_WRONG_STATE,
-			"the node has no count of this election; its state is "
+			"there is no count of this election; its state is "
 			"%s",
 			json_get_text(x->election->state, "state"));
 		return cli_fail_with(
@@ -271,9 +272,18 @@ static int export_election(struct cli *cli, struct fetched_election *e)
 	return failed;
 }
 
-static int cmd_ELECTION_EXPORT(struct cli *cli)
+static int fetch_and_export(struct cli *cli)
 {
 	return election_run(cli, export_election);
+}
+
+static int cmd_ELECTION_EXPORT(struct cli *cli)
+{
+	struct err_text text = {""};
+
+	if (record_would_overwrite(cli, "file", "record", &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	return record_source_run(cli, fetch_and_export);
 }
 
 static const struct cli_option OPTIONS[] = {
@@ -282,6 +292,8 @@ static const struct cli_option OPTIONS[] = {
 	 "pabulib)"},
 	{"file", "FILE", false,
 	 "Write the ballots to this file (default: standard output)"},
+	OPTION_RECORD,
+	OPTION_TRUST_VALIDATORS,
 	OPTIONS_END,
 };
 

@@ -1,34 +1,61 @@
 #include "cli/elections/fetch.h"
 
 #include "cli/core/network_rules.h"
+#include "cli/core/saved_responses.h"
+#include "cli/signing/payload.h"
 #include "cli/signing/sign.h"
 
 /* Each page has at least one round or one row of the pairwise table. */
 #define PAGES_MAX (4 * COUNT_OPTIONS_MAX)
 
-static int read_definition(struct cli *cli, struct fetched_election *e)
+/* The verification of the record has covered the id. */
+static int take_recorded(struct cli *cli, struct verified_proposal *p)
+{
+	const int failed =
+		cli_call(cli, "proposal.get",
+			 cli_params_number("proposal", p->number), &p->shown);
+
+	if (failed || !proposal_actions(p->shown, &p->actions, &p->arena, NULL))
+		return failed;
+	return cli_fail_code(cli, ERR_CHECK_FAILED,
+			     "the actions in the vote record are invalid");
+}
+
+static int take_proposal(struct cli *cli, struct verified_proposal *p)
 {
 	const char *file = cli_takes(cli, "definition")
 				   ? cli_option(cli, "definition")
 				   : NULL;
-	struct err_text text = {""};
 	struct hash genesis;
 	uint64_t now_ms;
-	int failed;
 
-	if (cli_word_ordinal(cli, 0, "proposals", &e->proposal.number, &text))
-		return cli_fail_code(cli, ERR_USAGE, text.text);
+	if (saved_responses_are_used())
+		return take_recorded(cli, p);
 	if (!file && cli_signs_offline(cli))
 		return cli_fail_code(
 			cli, ERR_USAGE,
 			"without a node, give --definition with the saved "
 			"output of `proposal show NUMBER -o json`");
-	failed = cli_network(cli, &genesis, &now_ms);
-	if (!failed)
-		failed = file ? verified_proposal_load(&e->proposal, cli,
-						       &genesis, file)
-			      : verified_proposal_fetch(&e->proposal, cli,
-							&genesis);
+
+	const int failed = cli_network(cli, &genesis, &now_ms);
+
+	if (failed)
+		return failed;
+	return file ? verified_proposal_load(p, cli, &genesis, file)
+		    : verified_proposal_fetch(p, cli, &genesis);
+}
+
+int election_open(struct cli *cli, struct fetched_election *e)
+{
+	struct err_text text = {""};
+
+	*e = (struct fetched_election){.state = NULL};
+	verified_proposal_init(&e->proposal, 0);
+	if (cli_word_ordinal(cli, 0, "proposals", &e->proposal.number, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+
+	const int failed = take_proposal(cli, &e->proposal);
+
 	if (failed || election_of_actions(&e->definition, &e->proposal.actions))
 		return failed;
 	err_set(&text, ERR_USAGE, "proposal #%u is not an election",
@@ -38,18 +65,21 @@ static int read_definition(struct cli *cli, struct fetched_election *e)
 		"use `bcai-gov proposal show` and `bcai-gov vote`");
 }
 
+void election_close(struct fetched_election *e)
+{
+	json_decref(e->state);
+	verified_proposal_fini(&e->proposal);
+}
+
 int election_run(struct cli *cli,
 		 int (*command)(struct cli *, struct fetched_election *))
 {
-	struct fetched_election e = {.state = NULL};
-	int failed;
+	struct fetched_election e;
+	int failed = election_open(cli, &e);
 
-	verified_proposal_init(&e.proposal, 0);
-	failed = read_definition(cli, &e);
 	if (!failed)
 		failed = command(cli, &e);
-	json_decref(e.state);
-	verified_proposal_fini(&e.proposal);
+	election_close(&e);
 	return failed;
 }
 

@@ -12,8 +12,11 @@ struct fetched_election {
 	json_t *state; /* election.get with all pages; NULL until fetched */
 };
 
-/* Read the definition from the node or from --definition, verify it against the
- * proposal's id, and call `command` with it. */
+/* Read the definition from the node or from --definition, and verify it against
+ * the proposal's id. election_close is needed after an error too. */
+int election_open(struct cli *cli, struct fetched_election *e);
+void election_close(struct fetched_election *e);
+/* Call `command` with the open election. */
 int election_run(struct cli *cli,
 		 int (*command)(struct cli *, struct fetched_election *));
 int election_fetch_state(struct cli *cli, struct fetched_election *e);

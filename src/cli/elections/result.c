@@ -65,7 +65,7 @@ static size_t length(const json_t *object, const char *list)
 	return json_array_size(json_object_get(object, list));
 }
 
-static bool lists(const json_t *object, const char *list, size_t option)
+bool result_lists(const json_t *object, const char *list, size_t option)
 {
 	for (size_t i = 0; i < length(object, list); i++) {
 		if (json_integer_value(item(object, list, i)) ==
@@ -75,7 +75,8 @@ static bool lists(const json_t *object, const char *list, size_t option)
 	return false;
 }
 
-/* The results of figure(), key() and label() last until their next call. */
+/* The results of figure(), key() and result_label() last until their next call.
+ */
 static const char *figure(const json_t *value)
 {
 	static char shown[160];
@@ -130,7 +131,7 @@ static const char *key(const json_t *result, size_t option)
 	return *id ? id : number;
 }
 
-static const char *label(const json_t *result, size_t option)
+const char *result_label(const json_t *result, size_t option)
 {
 	static char shown[2048];
 	const json_t *entry = item(result, "options", option);
@@ -154,8 +155,8 @@ static void show_list(const json_t *result, const char *lead,
 
 	json_array_foreach (numbers, i, number) {
 		fputs(i ? ", " : lead, stdout);
-		put_folded(
-			label(result, (size_t)json_integer_value(number) - 1));
+		put_folded(result_label(
+			result, (size_t)json_integer_value(number) - 1));
 	}
 	if (i)
 		putchar('\n');
@@ -163,7 +164,7 @@ static void show_list(const json_t *result, const char *lead,
 
 static const char *outcome(const json_t *result, size_t option)
 {
-	if (lists(result, "winners", option))
+	if (result_lists(result, "winners", option))
 		return json_object_get(result, "budget") ? "funded" : "elected";
 	if (json_get_flag(item(result, "options", option), "unsupported"))
 		return "too little support";
@@ -231,7 +232,7 @@ static void show_heading(const json_t *result)
 				      ? "Left out for too little support: "
 				      : "Withdrawn: ",
 			      stdout);
-			put_folded(label(result, i));
+			put_folded(result_label(result, i));
 			putchar('\n');
 		}
 	}
@@ -256,7 +257,7 @@ static void show_totals(const json_t *result)
 	if (budget)
 		table_right(t, 2);
 	for (size_t i = 0; i < length(result, "totals"); i++) {
-		table_cell(t, label(result, i));
+		table_cell(t, result_label(result, i));
 		table_cell(
 			t,
 			json_get_flag(item(result, "options", i), "withdrawn")
@@ -287,7 +288,7 @@ static void show_pairwise(const json_t *result, size_t first)
 		table_cell(t, key(result, b));
 	}
 	for (size_t a = 0; a < count; a++) {
-		table_cell(t, label(result, a));
+		table_cell(t, result_label(result, a));
 		for (size_t b = first; b < end; b++) {
 			uint64_t wins = 0, losses = 0;
 			char cell[168];
@@ -314,8 +315,8 @@ static void show_pairwise(const json_t *result, size_t first)
 static void show_default(const json_t *result)
 {
 	fputs("Default option: ", stdout);
-	put_folded(
-		label(result, json_get_number(result, "default_option") - 1));
+	put_folded(result_label(result,
+				json_get_number(result, "default_option") - 1));
 	if (json_get_number(result, "quorum") > 0)
 		printf("; quorum %s",
 		       figure(json_object_get(result, "quorum")));
@@ -330,7 +331,7 @@ static void show_default(const json_t *result)
 				       ? "more than"
 				       : "at least",
 			       ratio);
-			put_folded(label(result, i));
+			put_folded(result_label(result, i));
 			putchar('\n');
 		}
 	}
@@ -355,14 +356,15 @@ static void show_votes(const json_t *result, const json_t *round,
 	table_right(t, 2);
 	for (size_t i = 0; i < length(result, "options"); i++) {
 		if (!gone[i])
-			vote_row(t, label(result, i),
+			vote_row(t, result_label(result, i),
 				 weight(result, item(round, "votes", i)),
-				 lists(round, "elected", i)
+				 result_lists(round, "elected", i)
 					 ? (length(result, "winners")
 						    ? "elected"
 						    : "in the lead")
-				 : lists(round, "excluded", i) ? "excluded"
-							       : "");
+				 : result_lists(round, "excluded", i)
+					 ? "excluded"
+					 : "");
 	}
 	vote_row(t, "exhausted",
 		 weight(result, json_object_get(round, "exhausted")), "");
@@ -382,10 +384,21 @@ static bool is_tie_of_winners(const json_t *result, const json_t *round)
 		return false;
 	for (size_t i = 0; i < length(result, "totals"); i++) {
 		if (json_equal(item(result, "totals", i), total) &&
-		    !lists(result, "winners", i))
+		    !result_lists(result, "winners", i))
 			return false;
 	}
 	return true;
+}
+
+bool result_has_tie(const json_t *result, const json_t *round)
+{
+	return *json_get_text(round, "tie") &&
+	       !is_tie_of_winners(result, round);
+}
+
+const char *result_tie_rule(const json_t *round)
+{
+	return phrase(TIES, round, "tie");
 }
 
 /* An election can be rejected although its count has a winner. */
@@ -408,7 +421,7 @@ static void show_round(const json_t *result, const json_t *round,
 	       step_text(result, round));
 	if (option) {
 		putchar(' ');
-		put_folded(label(result, option - 1));
+		put_folded(result_label(result, option - 1));
 	}
 	printf(": %s", phrase(REASONS, round, "reason"));
 	if (amount)
@@ -421,8 +434,8 @@ static void show_round(const json_t *result, const json_t *round,
 			       ? figure(amount)
 			       : weight(result, amount));
 	putchar('\n');
-	if (*json_get_text(round, "tie") && !is_tie_of_winners(result, round))
-		printf("  TIE, decided by %s\n", phrase(TIES, round, "tie"));
+	if (result_has_tie(result, round))
+		printf("  TIE, decided by %s\n", result_tie_rule(round));
 	if (length(round, "votes")) {
 		show_votes(result, round, gone);
 	} else if (!option ||
@@ -451,7 +464,7 @@ static void show_rounds(const json_t *result)
 		if (length(round, "votes") || r + 1 == length(result, "rounds"))
 			putchar('\n');
 		for (size_t i = 0; i < count; i++)
-			gone[i] = gone[i] || lists(round, "excluded", i);
+			gone[i] = gone[i] || result_lists(round, "excluded", i);
 	}
 	free(gone);
 }
@@ -569,8 +582,8 @@ json_t *result_rows(const json_t *result)
 		for (size_t r = 0; r < length(result, "rounds"); r++) {
 			const json_t *round = item(result, "rounds", r);
 
-			if (lists(round, "elected", i) ||
-			    lists(round, "excluded", i))
+			if (result_lists(round, "elected", i) ||
+			    result_lists(round, "excluded", i))
 				json_put(row, "round", json_count(r + 1));
 		}
 		if (item(result, "totals", i))

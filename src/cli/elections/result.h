@@ -14,4 +14,13 @@ json_t *result_rows(const json_t *result);
  * reached its work limit. */
 json_t *result_warnings(const json_t *result);
 
+/* Options count from 0 here. The label is valid until the next call. */
+const char *result_label(const json_t *result, size_t option);
+/* Whether the field `list` of a result or round has the option. */
+bool result_lists(const json_t *object, const char *list, size_t option);
+/* A tie that only orders the winners does not count. */
+bool result_has_tie(const json_t *result, const json_t *round);
+/* The rule that decided the round's tie, as a noun phrase. */
+const char *result_tie_rule(const json_t *round);
+
 #endif

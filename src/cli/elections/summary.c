@@ -2,6 +2,7 @@
 
 #include "cli/core/choices.h"
 #include "cli/core/render.h"
+#include "cli/core/saved_responses.h"
 #include "cli/elections/caveats.h"
 #include "cli/elections/fetch.h"
 #include "cli/elections/marking.h"
@@ -168,34 +169,42 @@ static void show_count_remarks(struct cli *cli, const json_t *o,
 	json_decref(election);
 }
 
-void summary_show_outcome(struct cli *cli, const json_t *o)
+void summary_show_recounted(const json_t *o)
 {
 	const json_t *winners =
 		json_object_get(json_object_get(o, "election"), "winners");
-	const uint64_t number = json_get_number(o, "proposal");
 	struct election_definition d;
 	struct arena arena;
 
 	if (!choice_in_election(o))
 		return;
-	if (json_is_array(winners) && cli) {
-		show_winners(winners, definition_of(cli, number));
-	} else if (json_is_array(winners)) {
+	if (json_is_array(winners)) {
 		show_winners(winners,
 			     read_definition(&d, &arena, o) ? &d : NULL);
 		arena_fini(&arena);
 	}
-	if (!cli) {
-		summary_show_support(o, o);
-		show_warnings(json_object_get(o, "warnings"));
-		summary_show_status(o);
-	} else if (json_is_array(winners) ||
-		   strcmp(json_get_text(o, "state"), "rejected") == 0) {
+	summary_show_support(o, o);
+	show_warnings(json_object_get(o, "warnings"));
+	summary_show_status(o);
+}
+
+void summary_show_outcome(struct cli *cli, const json_t *o)
+{
+	const json_t *winners =
+		json_object_get(json_object_get(o, "election"), "winners");
+	const uint64_t number = json_get_number(o, "proposal");
+
+	if (!choice_in_election(o))
+		return;
+	if (json_is_array(winners))
+		show_winners(winners, definition_of(cli, number));
+	if (json_is_array(winners) ||
+	    strcmp(json_get_text(o, "state"), "rejected") == 0)
 		show_count_remarks(cli, o, json_is_array(winners));
-	} else {
+	else
 		summary_show_status(o);
-	}
-	printf("details  bcai-gov election show %" PRIu64 "\n", number);
+	printf("details  bcai-gov election show %" PRIu64 "%s\n", number,
+	       saved_responses_are_used() ? " --record FILE" : "");
 }
 
 const char *summary_ballot(struct cli *cli, const json_t *subject,

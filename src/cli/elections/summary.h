@@ -12,9 +12,10 @@ bool summary_show_definition(struct cli *cli, const json_t *proposal,
 /* Explain why an election in this `state` has no result, or no effect. */
 void summary_show_status(const json_t *o);
 /* Print the winners in a proposal or tally, and the commands for elections.
- * Prints nothing for an ordinary proposal. `cli` is NULL for a verified vote
- * record, which contains the definition. */
+ * Prints nothing for an ordinary proposal. */
 void summary_show_outcome(struct cli *cli, const json_t *o);
+/* The winners in the recount of a vote record, which has the definition. */
+void summary_show_recounted(const json_t *o);
 /* The actions of an ordinary proposal, or of an election's winners. The caller
  * owns the list. */
 json_t *summary_enacted_actions(const json_t *proposal);

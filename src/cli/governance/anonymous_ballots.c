@@ -4,6 +4,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/elections/summary.h"
+#include "cli/governance/record_source.h"
 
 static void show_ballots(struct cli *cli, const json_t *list)
 {
@@ -15,7 +16,7 @@ static void show_ballots(struct cli *cli, const json_t *list)
 	show_rows_of(cli, "plaintext.list:ballots", list, COLUMNS, 2);
 }
 
-static int cmd_VOTE_ANONYMOUS(struct cli *cli)
+static int list_ballots(struct cli *cli)
 {
 	struct err_text text = {""};
 	uint32_t number = 0;
@@ -25,6 +26,11 @@ static int cmd_VOTE_ANONYMOUS(struct cli *cli)
 	return cli_list(cli, "plaintext.list",
 			cli_params_number("proposal", number), "ballots",
 			show_ballots);
+}
+
+static int cmd_VOTE_ANONYMOUS(struct cli *cli)
+{
+	return record_source_run(cli, list_ballots);
 }
 
 const struct cli_command COMMAND_VOTE_ANONYMOUS = {
@@ -37,7 +43,7 @@ const struct cli_command COMMAND_VOTE_ANONYMOUS = {
 	.details = "The ballots are in the order of the last shuffle, which is "
 		   "unrelated to their voters. \"vote list\" lists the voters, "
 		   "and \"election export\" writes a file for \"count\".",
-	.options = CLI_LIST_OPTIONS,
+	.options = RECORD_LIST_OPTIONS,
 	.list = {RPC_PLAINTEXT_LIST, "ballots[]"},
 	.run = cmd_VOTE_ANONYMOUS,
 };

@@ -29,6 +29,7 @@
 #include "cli/core/choices.h"
 #include "cli/elections/caveats.h"
 #include "cli/elections/summary.h"
+#include "cli/governance/record_source.h"
 #include "cli/governance/representation.h"
 #include "cli/signing/payment_text.h"
 #include "governance/members/general_appeal.h"
@@ -815,18 +816,28 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	summary_show_outcome(cli, p);
 }
 
-static int cmd_PROPOSAL_SHOW(struct cli *cli)
+static int fetch_and_show(struct cli *cli)
 {
-	if (cli_option(cli, "voter"))
-		return ballot_form_show(cli, show_proposal);
 	return cli_show_numbered(cli, "proposal.get", "proposal",
 				 show_proposal);
+}
+
+static int cmd_PROPOSAL_SHOW(struct cli *cli)
+{
+	if (cli_option(cli, "voter") && cli_option(cli, "record"))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "give --voter or --record, not both");
+	if (cli_option(cli, "voter"))
+		return ballot_form_show(cli, show_proposal);
+	return record_source_run(cli, fetch_and_show);
 }
 
 static const struct cli_option SHOW_OPTIONS[] = {
 	{"voter", "KEY", false,
 	 "With -o json, add the proofs that this account needs to sign a "
 	 "hidden ballot offline"},
+	OPTION_RECORD,
+	OPTION_TRUST_VALIDATORS,
 	OPTIONS_END};
 
 static const struct cli_field SHOW_OUTPUT[] = {

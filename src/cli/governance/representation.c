@@ -4,6 +4,7 @@
 #include "cli/core/names.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/governance/record_source.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -87,7 +88,7 @@ static void show_proxies(struct cli *cli, const json_t *list)
 	SHOW_ROWS_OF(cli, "proposal.proxies:proxies", list, COLUMNS);
 }
 
-static int cmd_PROPOSAL_PROXIES(struct cli *cli)
+static int list_proxies(struct cli *cli)
 {
 	struct err_text text = {""};
 	uint64_t number = 0;
@@ -99,6 +100,11 @@ static int cmd_PROPOSAL_PROXIES(struct cli *cli)
 			"proxies", show_proxies);
 }
 
+static int cmd_PROPOSAL_PROXIES(struct cli *cli)
+{
+	return record_source_run(cli, list_proxies);
+}
+
 const struct cli_command COMMAND_PROPOSAL_PROXIES = {
 	.words = "proposal proxies",
 	.group = CLI_GROUP_GOVERNANCE,
@@ -107,7 +113,7 @@ const struct cli_command COMMAND_PROPOSAL_PROXIES = {
 	.arguments = "NUMBER",
 	.doc = "List who represented whom in a vote that has ended",
 	.details = "Needs one vote per member.",
-	.options = CLI_LIST_OPTIONS,
+	.options = RECORD_LIST_OPTIONS,
 	.list = {RPC_PROPOSAL_PROXIES, "proxies[]"},
 	.run = cmd_PROPOSAL_PROXIES,
 };

@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "base/u128.h"
 #include "cli/core/amounts.h"
-#include "cli/core/epochs.h"
 #include "cli/core/input.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
@@ -22,6 +21,7 @@
 #include "cli/core/choices.h"
 #include "cli/governance/hidden_record.h"
 #include "cli/governance/record_download.h"
+#include "cli/governance/record_source.h"
 #include "cli/governance/repeat.h"
 #include "cli/governance/review.h"
 #include "cli/governance/signature_report.h"
@@ -32,6 +32,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define REPRESENTED_SHOWN 20U
 
 static const json_t *member(const json_t *o, const char *a, const char *b)
 {
@@ -796,13 +798,8 @@ static void show_reading(const json_t *tally)
 		       json_get_text(reading, "block_hash"));
 }
 
-static void show_recount(struct cli *cli, const json_t *tally)
+void tally_show_checks(const json_t *tally)
 {
-	tally_show_headline(cli, tally);
-	tally_show_contents(cli, tally, NULL);
-	putchar('\n');
-	tally_show_votes(cli, tally, cli_flag(cli, "explain"));
-	summary_show_outcome(NULL, tally);
 	hidden_record_show_checks(tally);
 	printf("recounted %s: the totals match those certified at height %s "
 	       "%s\n",
@@ -828,6 +825,49 @@ static void show_recount(struct cli *cli, const json_t *tally)
 	signature_report_show(tally);
 	show_reading(tally);
 	hidden_record_show_limits(tally);
+}
+
+static const char *name_or_key(const json_t *row, const char *name,
+			       const char *key)
+{
+	if (*json_get_text(row, name))
+		return json_get_text(row, name);
+	return *json_get_text(row, key) ? show_short(json_get_text(row, key))
+					: "unknown";
+}
+
+/* In a public vote these members have no ballot, so nothing else names them. */
+static void show_represented(const json_t *tally)
+{
+	const json_t *rows = json_object_get(tally, "represented");
+	const size_t count = json_array_size(rows);
+
+	for (size_t i = 0; i < count && i < REPRESENTED_SHOWN; i++) {
+		const json_t *row = json_array_get(rows, i);
+
+		fputs(i ? ", " : "by proxy ", stdout);
+		put_folded(name_or_key(row, "principal_name", "principal"));
+		fputs(" (through ", stdout);
+		put_folded(name_or_key(row, "holder_name", "holder"));
+		putchar(')');
+	}
+	if (count > REPRESENTED_SHOWN)
+		printf(" and %zu more", count - REPRESENTED_SHOWN);
+	if (count > 0)
+		putchar('\n');
+}
+
+static void show_recount(struct cli *cli, const json_t *tally)
+{
+	tally_show_headline(cli, tally);
+	tally_show_contents(cli, tally, NULL);
+	putchar('\n');
+	tally_show_votes(cli, tally, cli_flag(cli, "explain"));
+	summary_show_recounted(tally);
+	show_represented(tally);
+	printf("details  bcai-gov vote report %" PRIu64 " --record FILE\n",
+	       json_get_number(tally, "proposal"));
+	tally_show_checks(tally);
 	if (cli_option(cli, "record"))
 		record_show_height(json_get_text(tally, "checkpoint_height"));
 	if (json_object_get(tally, "saved_record"))
@@ -865,19 +905,13 @@ static int recount(struct cli *cli, const json_t *file, uint64_t number,
 	const char *archive = cli_option(cli, "belenios");
 	const char *copy = cli_option(cli, "save-record");
 	struct hidden_record *hidden = hidden_record_new(cli);
-	struct epoch_proofs epochs = {NULL, 0};
 	struct proof_gap gap = {0};
 	struct err_text text = {""};
 	json_t *tally = NULL;
-	enum err e = ERR_OK;
+	enum err e = record_recount(&tally, &hidden->bulletin, file,
+				    &(struct recount_subject){genesis, number},
+				    &text);
 
-	if (epochs_read(&epochs, json_object_get(file, "epochs"), &text))
-		e = ERR_CHECK_FAILED;
-	if (!e)
-		e = recount_record(
-			&tally, &hidden->bulletin, file, &epochs,
-			&(struct recount_subject){genesis, number, NULL},
-			&text);
 	if (!e)
 		signature_report_gap(&gap, tally);
 	if (!e && copy)
@@ -892,8 +926,8 @@ static int recount(struct cli *cli, const json_t *file, uint64_t number,
 	}
 	move_last(tally, "binding");
 	move_last(tally, "certified");
+	move_last(tally, "represented");
 	amounts_use_token(json_object_get(tally, "token"));
-	epochs_free(&epochs);
 	if (!e)
 		return verdict_emit(cli, tally, show_recount, &gap);
 	json_decref(tally);
@@ -959,6 +993,7 @@ static int recount_download(struct cli *cli)
 static int cmd_TALLY(struct cli *cli)
 {
 	const char *path = cli_option(cli, "record");
+	struct err_text text = {""};
 
 	if (path && cli_option(cli, "save-record"))
 		return cli_fail_code(
@@ -967,6 +1002,8 @@ static int cmd_TALLY(struct cli *cli)
 	if (cli_option(cli, "voter") && !cli_option(cli, "save-record"))
 		return cli_fail_code(cli, ERR_USAGE,
 				     "--voter needs --save-record");
+	if (record_would_overwrite(cli, "belenios", "record", &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
 	if (path)
 		return recount_file(cli, path);
 	if (cli_option(cli, "save-record"))
@@ -1036,6 +1073,7 @@ static const struct cli_field TALLY_OUTPUT[] = {
 	OUT("certified.most_proxies", COUNT),
 	OUT("certified.voting_start_ms", TIME),
 	OUT("certified.voting_end_ms", TIME),
+	OUT_FROM("represented", "proposal.proxies:proxies"),
 	OUT("error.code", ID),
 	OUT_END,
 };

@@ -23,6 +23,8 @@ bool tally_show_unopened(const json_t *o);
 void tally_show_forecast(struct cli *cli, const json_t *forecast, bool explain);
 /* Print a tally.get result. `explain` adds the lines of --explain. */
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain);
+/* Print the checks and the certified rules in the recount of a record. */
+void tally_show_checks(const json_t *tally);
 
 /* Return the approval threshold: ">50%", "≥2/3" or "unanimity". */
 const char *tally_approval_rule(const json_t *tally);

@@ -3,6 +3,7 @@
 
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/governance/record_source.h"
 #include "cli/governance/tally.h"
 #include "cli/signing/ballot_id.h"
 #include "cli/signing/choice_input.h"
@@ -147,7 +148,7 @@ static void show_votes(struct cli *cli, const json_t *list)
 	show_rows_of(cli, "vote.list:votes", list, columns, count);
 }
 
-static int cmd_VOTE_LIST(struct cli *cli)
+static int list_votes(struct cli *cli)
 {
 	struct err_text text = {""};
 	uint32_t number;
@@ -156,6 +157,11 @@ static int cmd_VOTE_LIST(struct cli *cli)
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 	return cli_list(cli, "vote.list", cli_params_number("proposal", number),
 			"votes", show_votes);
+}
+
+static int cmd_VOTE_LIST(struct cli *cli)
+{
+	return record_source_run(cli, list_votes);
 }
 
 const struct cli_command COMMAND_VOTE_LIST = {
@@ -174,7 +180,7 @@ const struct cli_command COMMAND_VOTE_LIST = {
 		   "voting opened. JSON, CSV and TSV output has the exact "
 		   "weights. In a secret vote the choices stay hidden; \"vote "
 		   "anonymous\" lists them without their voters.",
-	.options = CLI_LIST_OPTIONS,
+	.options = RECORD_LIST_OPTIONS,
 	.list = {RPC_VOTE_LIST, "votes[]"},
 	.run = cmd_VOTE_LIST,
 };

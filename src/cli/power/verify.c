@@ -7,6 +7,7 @@
 #include "chain/token_votes.h"
 #include "cli/core/render.h"
 #include "cli/core/verdict.h"
+#include "cli/governance/record_source.h"
 #include "cli/power/token_probe.h"
 #include "cli/signing/attestation.h"
 
@@ -437,7 +438,7 @@ static int open_chain(struct verification *v)
 	return code == CLI_EXIT_CHECK_FAILED ? CLI_EXIT_REFUSED : code;
 }
 
-static int cmd_POWER_VERIFY(struct cli *cli)
+static int verify(struct cli *cli)
 {
 	struct verification v = {.cli = cli};
 	struct err_text text = {""};
@@ -465,8 +466,13 @@ static int cmd_POWER_VERIFY(struct cli *cli)
 	return code;
 }
 
+static int cmd_POWER_VERIFY(struct cli *cli)
+{
+	return record_source_run(cli, verify);
+}
+
 static const struct cli_option VERIFY_OPTIONS[] = {
-	OPTION_ENDPOINT, OPTION_TRUST_VALIDATORS, OPTIONS_END};
+	OPTION_ENDPOINT, OPTION_RECORD, OPTION_TRUST_VALIDATORS, OPTIONS_END};
 
 static const struct cli_field VERIFY_OUTPUT[] = {
 	OUT("proposal", ID),   OUT("timepoint", ID),
