@@ -16,6 +16,7 @@ libnet_a_SOURCES = \
 	net/link.c \
 	net/local_socket.c net/local_socket.h \
 	net/net.c net/net.h \
+	net/outflow.c net/outflow.h \
 	net/peer_check.h net/peers.c \
 	net/probe.c net/probe.h \
 	net/queue.c net/queue.h \
@@ -23,6 +24,7 @@ libnet_a_SOURCES = \
 	net/reach.c \
 	net/resolve.c net/resolve.h \
 	net/seen.c \
+	net/send_window.c net/send_window.h \
 	net/sentry.c net/sentry.h \
 	net/socket.c \
 	net/system_calls.c net/system_calls.h \

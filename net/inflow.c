@@ -51,6 +51,19 @@ uint64_t meter_socket_bytes(int fd)
 	return read_tcp(&info, &m) ? info.tcpi_bytes_received : 0;
 }
 
+/* The handshake has been acknowledged, so 0 means that nothing is counted. */
+bool meter_read_acks(struct meter_acks *out, const struct link *l)
+{
+	struct tcp_info info;
+
+	if (!read_tcp(&info, &l->meter) || info.tcpi_bytes_acked == 0)
+		return false;
+	*out = (struct meter_acks){
+		info.tcpi_bytes_acked, info.tcpi_notsent_bytes,
+		info.tcpi_min_rtt == UINT32_MAX ? 0 : info.tcpi_min_rtt / 1000};
+	return true;
+}
+
 void meter_attach(struct link *l, int fd)
 {
 	struct link_meter *m = &l->meter;

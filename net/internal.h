@@ -15,6 +15,7 @@
 #include "net/probe.h"
 #include "net/queue.h"
 #include "net/resolve.h"
+#include "net/send_window.h"
 #include "net/sentry.h"
 #include "net/tunnel.h"
 #include "net/zap.h"
@@ -58,6 +59,16 @@ enum link_state { LINK_DOWN, LINK_GREETING, LINK_UP, LINK_REFUSED };
 enum link_event { LINK_CONNECTED, LINK_ACCEPTED, LINK_DENIED, LINK_LOST };
 #define LINK_EVENTS 4
 
+struct link_outflow {
+	struct send_window window;
+	bool is_measured; /* otherwise the window is never full */
+	bool is_tunnelled;
+	uint64_t read_ms; /* of the kernel's counters; monotonic */
+	/* In a tunnel: the PING that acknowledges `ping_sent` bytes, or 0. */
+	uint64_t ping_token, ping_sent;
+	uint64_t min_trip_us;
+};
+
 struct link {
 	enum link_state state;
 	struct transport_cert cert; /* of the key in the peer's handshake */
@@ -65,6 +76,7 @@ struct link {
 	uint64_t hello_ms;	    /* last sent */
 	uint64_t ping_ms;	    /* last sent */
 	struct link_meter meter;
+	struct link_outflow outflow;
 };
 
 /* A connection we made. */
@@ -299,7 +311,7 @@ struct net {
 	ev_check check;
 	ev_idle idle;
 	ev_timer tick;
-	ev_timer retry; /* of routes that were full */
+	ev_timer retry; /* of routes and send windows that were full */
 	uint64_t ticked_ms;
 	uint64_t turn_ends_us;
 
@@ -357,6 +369,8 @@ void sock_mark(struct sock *s);
 void sock_leave(struct sock *s);
 /* Have messages been taken for as long as one turn may? */
 bool turn_is_over(const struct net *n);
+/* Try the queues of all peers again in a moment. */
+void retry_soon(struct net *n);
 void loop_join(struct net *n);
 void loop_leave(struct net *n);
 
@@ -382,9 +396,25 @@ int path_write(struct net *n, const struct peer *p, const struct path *path,
 void path_greet(struct net *n, const struct peer *p, const struct path *path);
 /* Free the route if its connection has closed. */
 void route_probe(struct net *n, struct route *r);
+/* The peer's next frame that its send window permits, or NULL. The peer must be
+ * up. */
+struct net_frame *peer_next_frame(struct net *n, struct peer *p,
+				  enum net_class *class_);
 /* Send what waits for this peer, as far as its link takes it. */
 void peer_flush(struct net *n, struct peer *p);
 struct sock *peer_sock(struct net *n, const struct peer *p);
+
+/* outflow.c */
+
+/* Start the window of an accepted link. Call after meter_attach(). */
+void outflow_attach(struct link *l, bool is_tunnelled);
+/* Whether bulk data must wait. For these two, the peer must be up. */
+bool outflow_is_full(struct net *n, struct peer *p);
+void outflow_on_sent(struct net *n, struct peer *p, size_t size);
+/* Whether the link's data needs a PING as its acknowledgement. */
+bool outflow_needs_ping(const struct link *l);
+void outflow_on_ping(struct link *l, uint64_t token);
+void outflow_on_pong(struct link *l, uint64_t token, uint64_t trip_us);
 
 /* certified.c */
 

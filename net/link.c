@@ -157,6 +157,26 @@ static bool is_counted_inside(const struct net *n, uint8_t kind)
 	return kind == WIRE_TUNNEL && !n->sentry.protects;
 }
 
+struct net_frame *peer_next_frame(struct net *n, struct peer *p,
+				  enum net_class *class_)
+{
+	struct net_frame *f = outbox_next(&p->outbox, class_);
+
+	if (!f || *class_ == NET_CONSENSUS || !outflow_is_full(n, p))
+		return f;
+	/* No event announces an acknowledgement. */
+	retry_soon(n);
+	return outbox_next_urgent(&p->outbox, class_);
+}
+
+static void dealer_ping(struct net *n, struct dealer *d, uint64_t now_ms);
+
+static void request_ack(struct net *n, struct peer *p)
+{
+	if (dealer_is_up(p) && outflow_needs_ping(&p->dealer->link))
+		dealer_ping(n, p->dealer, clock_mono_ms());
+}
+
 void peer_flush(struct net *n, struct peer *p)
 {
 	enum net_class class_;
@@ -166,16 +186,18 @@ void peer_flush(struct net *n, struct peer *p)
 		struct sock *s = peer_sock(n, p);
 		int error;
 
-		f = outbox_next(&p->outbox, &class_);
-		if (!f || !s)
+		f = s ? peer_next_frame(n, p, &class_) : NULL;
+		if (!f)
 			return;
 		error = peer_send(n, p, s, f);
 		if (error == EAGAIN && s == &n->router)
-			ev_timer_start(n->loop, &n->retry);
+			retry_soon(n);
 		if (error == EHOSTUNREACH && s == &n->router)
 			route_free(n, p->route, "connection closed");
 		if (error)
 			return;
+		outflow_on_sent(n, p, f->size);
+		request_ack(n, p);
 		p->messages_out++;
 		p->bytes_out += f->size;
 		if (!is_counted_inside(n, f->data[0])) {
@@ -189,7 +211,7 @@ void peer_flush(struct net *n, struct peer *p)
 	}
 	/* No event announces that the ROUTER can take the rest. */
 	if (peer_sock(n, p) == &n->router)
-		ev_timer_start(n->loop, &n->retry);
+		retry_soon(n);
 }
 
 size_t net_send_links(struct net *net, const struct public_key *peer,
@@ -265,10 +287,14 @@ static void dealer_ping(struct net *n, struct dealer *d, uint64_t now_ms)
 		.token = clock_mono_us(),
 		.time_ms = clock_wall_ms(),
 		.trip_us = p->is_latency_new ? p->latency_us : 0};
+	struct arena arena; /* The caller may be using the shared arena. */
 
 	p->is_latency_new = false;
 	d->link.ping_ms = now_ms;
-	dealer_write(d, WIRE_PING, wire_encode_ping(&n->arena, &ping));
+	arena_init(&arena, LIMIT_DECODE_BYTES);
+	if (dealer_write(d, WIRE_PING, wire_encode_ping(&arena, &ping)) == 0)
+		outflow_on_ping(&d->link, ping.token);
+	arena_fini(&arena);
 }
 
 static void on_ping(struct net *n, struct peer *p, struct route *r,
@@ -287,6 +313,10 @@ static void on_ping(struct net *n, struct peer *p, struct route *r,
 	if (ping.answer) {
 		uint64_t took_us = now_us - ping.token;
 
+		if (!r && ping.token <= now_us) {
+			outflow_on_pong(&p->dealer->link, ping.token, took_us);
+			request_ack(n, p);
+		}
 		if (took_us >= NET_SILENCE_MS * 1000u)
 			return;
 		p->latency_us = (uint32_t)took_us;
@@ -425,6 +455,7 @@ static void dealer_on_hello(struct net *n, struct dealer *d, struct bytes body,
 		return;
 	note_hello(n, p, &h, d->number);
 	meter_attach(&d->link, fd);
+	outflow_attach(&d->link, d->is_tunnelled);
 	probes_on_accepted(d);
 	link_turn(n, &d->link, p, LINK_ACCEPTED, "");
 	if (!d->closing)
@@ -585,6 +616,7 @@ static void router_accept(struct net *n, struct arrival *a, struct peer *p,
 	route_name(n, r, zmq_msg_get(&a->body, ZMQ_SRCFD), number_of(&a->body));
 	r->link.heard_ms = clock_mono_ms();
 	meter_attach(&r->link, zmq_msg_get(&a->body, ZMQ_SRCFD));
+	outflow_attach(&r->link, false);
 	address_number(r->dialled, h->seen);
 	r->dialled_port = h->seen_port;
 	r->dialled_own_host =

@@ -37,6 +37,13 @@ struct net_meter {
 
 /* The bytes that a TCP socket has received, or 0. */
 uint64_t meter_socket_bytes(int fd);
+struct meter_acks {
+	uint64_t acked_bytes;  /* since the connection was opened */
+	uint64_t unsent_bytes; /* in the kernel */
+	uint64_t min_trip_ms;
+};
+/* False if the kernel reports no acknowledgements for this link. */
+bool meter_read_acks(struct meter_acks *out, const struct link *l);
 /* Start to measure the connection on which a HELLO was accepted. */
 void meter_attach(struct link *l, int fd);
 void meter_on_message(struct link *l, size_t size);

@@ -260,6 +260,18 @@ static void redate(struct net *n, struct book_entry *e, uint64_t now_ms)
 		log_debug(NET, "failed to shorten a ban");
 }
 
+static void expire_frames(struct net *n, struct peer *p)
+{
+	const size_t before = p->outbox.bytes;
+	const size_t dropped = outbox_expire(&p->outbox, clock_mono_ms());
+
+	n->counters.dropped[NET_BATCH] += dropped;
+	p->dropped += dropped;
+	n->queue_bytes -= before - p->outbox.bytes;
+	if (outbox_empty(&p->outbox))
+		peer_clear_outbox(n, p);
+}
+
 /* Forget peers that nothing holds; lift bans that are over. */
 void peers_tick(struct net *n)
 {
@@ -270,6 +282,7 @@ void peers_tick(struct net *n)
 	HASH_ITER (hh, n->peers, p, next) {
 		const struct book_entry *known = book_find(&n->book, &p->key);
 
+		expire_frames(n, p);
 		if (n->is_private && !book_admits(known) &&
 		    (p->dealer || p->route))
 			peer_disconnect(n, p, "no longer admitted");

@@ -1,17 +1,20 @@
 #include "net/queue.h"
 
 #include "base/assert.h"
+#include "base/clock.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define RING_FIRST 16u
+#define RING_FIRST   16u
+#define COMPARED_MAX 1024u
 
 struct net_frame *frame_new(uint8_t kind, const void *body, size_t size)
 {
 	struct net_frame *f = mem_resize(NULL, sizeof(*f) + 1 + size);
 
 	atomic_init(&f->references, 1);
+	f->made_ms = clock_mono_ms();
 	f->size = 1 + size;
 	f->data[0] = kind;
 	if (size > 0)
@@ -129,9 +132,50 @@ struct net_frame *outbox_next(const struct outbox *o, enum net_class *class_)
 	return q->count > 0 ? q->ring[q->first] : NULL;
 }
 
+struct net_frame *outbox_next_urgent(const struct outbox *o,
+				     enum net_class *class_)
+{
+	*class_ = o->queues[NET_CONSENSUS].count > 0 ? NET_CONSENSUS
+						     : NET_CONTROL;
+
+	const struct frame_queue *q = &o->queues[*class_];
+
+	return q->count > 0 ? q->ring[q->first] : NULL;
+}
+
+size_t outbox_expire(struct outbox *o, uint64_t now_ms)
+{
+	struct frame_queue *q = &o->queues[NET_BATCH];
+	const size_t before = q->count;
+
+	while (q->count > 0 &&
+	       now_ms >= q->ring[q->first]->made_ms + OUTBOX_BATCH_AGE_MS)
+		queue_pop(o, q);
+	return before - q->count;
+}
+
+bool outbox_contains(const struct outbox *o, uint8_t kind, struct bytes body)
+{
+	const struct frame_queue *q = &o->queues[wire_kind_class(kind)];
+
+	for (size_t i = 0; i < q->count && i < COMPARED_MAX; i++) {
+		const struct net_frame *f =
+			q->ring[(q->first + i) & (q->capacity - 1)];
+
+		if (f->size == 1 + body.size && f->data[0] == kind &&
+		    memcmp(f->data + 1, body.data, body.size) == 0)
+			return true;
+	}
+	return false;
+}
+
 void outbox_pop(struct outbox *o, enum net_class class_)
 {
 	queue_pop(o, &o->queues[class_]);
+	/* CONTROL also passes out of turn, which must not starve SYNC. */
+	if (class_ == NET_CONTROL && o->turn == NET_SYNC - 1 &&
+	    o->queues[NET_SYNC].count > 0)
+		return;
 	if (class_ != NET_CONSENSUS)
 		o->turn = (unsigned)class_ % (NET_CLASSES - 1);
 }

@@ -12,7 +12,8 @@
 
 struct net_frame {
 	atomic_uint references;
-	size_t size; /* of data: the kind and the body */
+	uint64_t made_ms; /* monotonic */
+	size_t size;	  /* of data: the kind and the body */
 	uint8_t data[];
 };
 
@@ -54,6 +55,17 @@ enum outbox_result outbox_put(struct outbox *o, enum net_class class_,
 			      struct net_frame *f, size_t *dropped);
 /* The next to send, borrowed, or NULL. The same until outbox_pop(). */
 struct net_frame *outbox_next(const struct outbox *o, enum net_class *class_);
+/* The same without the bulk classes, BATCH and SYNC. */
+struct net_frame *outbox_next_urgent(const struct outbox *o,
+				     enum net_class *class_);
+/* Drop the BATCH frames that have waited for OUTBOX_BATCH_AGE_MS, and return
+ * their number. Their receiver has fetched them elsewhere, or requests them
+ * again. */
+#define OUTBOX_BATCH_AGE_MS 20000u
+size_t outbox_expire(struct outbox *o, uint64_t now_ms);
+/* Whether that message is queued. Only the oldest frames are compared, which
+ * bounds the cost. */
+bool outbox_contains(const struct outbox *o, uint8_t kind, struct bytes body);
 void outbox_pop(struct outbox *o, enum net_class class_);
 bool outbox_empty(const struct outbox *o);
 

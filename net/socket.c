@@ -17,9 +17,11 @@
 /* CURVE wraps a frame in at most this much. */
 #define CURVE_OVERHEAD 64
 
-/* Small, so that a vote waits behind few messages already handed over. */
+/* The send window, not these limits, keeps bulk data out of a vote's way. */
 #define SOCKET_HWM	  16
 #define SOCKET_SEND_BYTES (512 * 1024)
+
+#define RETRY_S 0.002
 
 bool socket_set(void *zmq, int option, int value)
 {
@@ -252,16 +254,17 @@ static int events_of(const struct sock *s)
 
 /* Has it something to do that needs another turn? Only a DEALER is asked
  * whether it can be written to: a ROUTER says yes while any peer can. */
-static bool is_ready(const struct net *n, const struct sock *s)
+static bool is_ready(struct net *n, const struct sock *s)
 {
 	int events = events_of(s);
 	const struct dealer *d = s->owner;
+	enum net_class class_;
 
 	if (events & ZMQ_POLLIN)
 		return true;
 	return (events & ZMQ_POLLOUT) && d && s == &d->socket &&
-	       d->link.state == LINK_UP && !outbox_empty(&d->peer->outbox) &&
-	       peer_sock((struct net *)n, d->peer) == s;
+	       d->link.state == LINK_UP && peer_sock(n, d->peer) == s &&
+	       peer_next_frame(n, d->peer, &class_);
 }
 
 static void flush_waiting(struct net *n)
@@ -333,7 +336,21 @@ static void on_retry(struct ev_loop *loop, ev_timer *w, int revents)
 
 	(void)loop;
 	(void)revents;
-	sock_mark(&n->router);
+	for (struct peer *p = n->waiting; p; p = p->next) {
+		struct sock *s = peer_sock(n, p);
+
+		if (s)
+			sock_mark(s);
+	}
+}
+
+void retry_soon(struct net *n)
+{
+	if (ev_is_active(&n->retry))
+		return;
+	/* An expired timer has lost its delay. */
+	ev_timer_set(&n->retry, RETRY_S, 0.);
+	ev_timer_start(n->loop, &n->retry);
 }
 
 void loop_join(struct net *n)
@@ -341,7 +358,7 @@ void loop_join(struct net *n)
 	ev_prepare_init(&n->prepare, on_prepare);
 	ev_check_init(&n->check, on_check);
 	ev_idle_init(&n->idle, on_idle);
-	ev_timer_init(&n->retry, on_retry, 0.002, 0.);
+	ev_timer_init(&n->retry, on_retry, RETRY_S, 0.);
 	n->prepare.data = n->check.data = n->idle.data = n->retry.data = n;
 	ev_prepare_start(n->loop, &n->prepare);
 	ev_check_start(n->loop, &n->check);

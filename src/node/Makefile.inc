@@ -30,6 +30,8 @@ libnode_a_SOURCES = \
 	src/node/commit/pending_reads.c src/node/commit/pending_reads.h \
 	src/node/commit/verify.c src/node/commit/verify.h \
 	src/node/driver/countdown_pause.c src/node/driver/countdown_pause.h \
+	src/node/driver/awaited.c src/node/driver/awaited.h \
+	src/node/driver/bandwidth.c src/node/driver/bandwidth.h \
 	src/node/driver/blockpool.c src/node/driver/blockpool.h \
 	src/node/driver/clock_hold.c src/node/driver/clock_hold.h \
 	src/node/driver/clocks.c src/node/driver/clocks.h \

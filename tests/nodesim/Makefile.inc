@@ -4,6 +4,8 @@ nodesim_SOURCES = \
 	tests/daemon/programs/byzantine.c \
 	tests/nodesim/admission.c \
 	tests/nodesim/admission.h \
+	tests/nodesim/bandwidth.c \
+	tests/nodesim/bandwidth.h \
 	tests/nodesim/bridge.c \
 	tests/nodesim/bridge.h \
 	tests/nodesim/clients.c \
@@ -100,6 +102,7 @@ nodesim_SOURCES = \
 	tests/nodesim/task.h \
 	tests/nodesim/test_attacks.c \
 	tests/nodesim/test_availability.c \
+	tests/nodesim/test_bandwidth.c \
 	tests/nodesim/test_bridge.c \
 	tests/nodesim/test_clocks.c \
 	tests/nodesim/test_epochs.c \

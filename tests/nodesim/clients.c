@@ -78,14 +78,14 @@ static uint64_t next_nonce(const struct node *n, const struct secret_key *key)
 	return ledger_nonces(n->ledger, account).base;
 }
 
-const struct submission *clients_send_entered(const struct secret_key *key,
-					      const struct payload *payload,
-					      enum admin_wait wait,
-					      uint64_t validity)
+static const struct submission *
+sign_and_submit(const struct secret_key *key, const struct payload *payload,
+		enum admin_wait wait, uint64_t validity, unsigned ahead)
 {
 	const struct codec_tx_request request = {
 		key, &world.genesis_hash, payload,
-		next_nonce(sim.host->node, key), sim_wall_ms() + validity / MS};
+		next_nonce(sim.host->node, key) + ahead,
+		sim_wall_ms() + validity / MS};
 	struct submission draft = {.wait = wait,
 				   .is_probe = key == world.probe_key},
 			  *s;
@@ -98,6 +98,21 @@ const struct submission *clients_send_entered(const struct secret_key *key,
 				  : payload_kind_name(payload->kind));
 	arena_fini(&arena);
 	return s;
+}
+
+const struct submission *clients_send_entered(const struct secret_key *key,
+					      const struct payload *payload,
+					      enum admin_wait wait,
+					      uint64_t validity)
+{
+	return sign_and_submit(key, payload, wait, validity, 0);
+}
+
+const struct submission *clients_send_ahead(const struct secret_key *key,
+					    unsigned ahead)
+{
+	return sign_and_submit(key, &PROBE_PAYLOAD, ADMIN_WAIT_ACCEPTED, HOUR,
+			       ahead);
 }
 
 const struct submission *clients_send(struct host *h,

@@ -39,6 +39,9 @@ const struct submission *clients_send_entered(const struct secret_key *key,
 					      const struct payload *payload,
 					      enum admin_wait wait,
 					      uint64_t validity);
+/* The same for PROBE_PAYLOAD, with a nonce that far above the key's next. */
+const struct submission *clients_send_ahead(const struct secret_key *key,
+					    unsigned ahead);
 /* Like clients_send, for a transaction that is valid in every state. */
 const struct submission *clients_probe(struct host *h);
 extern const struct payload PROBE_PAYLOAD;

@@ -11,6 +11,9 @@
 #define CROWD_MIN 10U
 /* No further crowd arrives after this many ballots, to bound the CPU time. */
 #define BALLOT_BUDGET 100U
+/* A burst exceeds the first send window. */
+#define BURST_TXS  400U
+#define BURSTS_MAX 2U
 
 static const struct secret_key *voters[CROWD_MAX];
 static unsigned voter_count;
@@ -117,6 +120,18 @@ bool crowd_vote(struct host *h)
 		cast(voters[(first + i) % voter_count], proposal);
 	host_leave();
 	return proposal > 0;
+}
+
+void crowd_burst(struct host *h)
+{
+	static unsigned bursts;
+
+	if (voter_count < CROWD_MIN || bursts == BURSTS_MAX || !host_enter(h))
+		return;
+	bursts++;
+	for (unsigned i = 0; i < BURST_TXS; i++)
+		clients_send_ahead(voters[i % CROWD_MIN], i / CROWD_MIN);
+	host_leave();
 }
 
 /* A crowd that returns soon replaces its ballots, or reuses their nonces. */

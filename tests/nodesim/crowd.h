@@ -18,6 +18,9 @@ void crowd_plan(void);
 /* Let all voters vote through this node on a proposal that is open there.
  * Returns false if there is no such proposal, or the node does not respond. */
 bool crowd_vote(struct host *h);
+/* Let some voters submit many transactions to this node, if it responds. Only
+ * the first calls of a run have an effect, to bound the CPU time. */
+void crowd_burst(struct host *h);
 /* Start or stop voting through random nodes. */
 void crowd_generate(bool is_on);
 

@@ -1,5 +1,7 @@
 #include "tests/nodesim/faults.h"
 
+#include "tests/nodesim/bandwidth.h"
+#include "tests/nodesim/crowd.h"
 #include "tests/nodesim/disk.h"
 #include "tests/nodesim/network.h"
 #include "tests/nodesim/recovery.h"
@@ -128,6 +130,15 @@ static void close_ports(struct host *h)
 		network_close_port(any_host());
 }
 
+static void congest_links(struct host *h)
+{
+	const uint64_t kbit_per_s = UINT64_C(128) << sim_below(5);
+
+	sim_log("limit all links to %" PRIu64 " kbit/s", kbit_per_s);
+	bandwidth_limit(kbit_per_s);
+	crowd_burst(h);
+}
+
 static void fill_disk(struct host *h)
 {
 	sim_log("fill the disk of %s", h->name);
@@ -187,12 +198,14 @@ static const struct fault {
 	{disturb_links, 3},   {fill_disk, 2},	   {slow_disk, 3},
 	{remove_token, 2},    {set_clock, 1},	   {set_clock, 2, true},
 	{lose_data, 5, true}, {back_up, 2, true},  {close_ports, 2},
+	{congest_links, 2},
 };
 
 void faults_end(const struct host *absent)
 {
 	sim_log("end all faults");
 	network_heal();
+	bandwidth_limit(0);
 	EACH_HOST (h) {
 		h->is_disk_full = h->is_token_removed = false;
 		h->slow_disk_delay = h->disk_stalled_until = 0;

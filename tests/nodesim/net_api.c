@@ -1,6 +1,7 @@
 /* The interface of net/net.h on the simulated network. */
 #include "base/clock.h"
 #include "net/genesis.h"
+#include "net/incoming.h"
 #include "net/inflow.h"
 #include "net/link_check.h"
 #include "net/peer_check.h"
@@ -133,13 +134,6 @@ static const struct peer *find(const struct net *net,
 bool net_peer_is_up(const struct net *net, const struct public_key *peer)
 {
 	return find(net, peer)->connections != 0;
-}
-
-/* Simulated messages arrive in one piece. */
-struct transfer_sample net_inflow(struct net *net,
-				  const struct public_key *peer)
-{
-	return (struct transfer_sample){.now_ms = clock_mono_ms()};
 }
 
 bool net_find_path_problem(const struct net *net, struct net_path_problem *out)
@@ -395,10 +389,9 @@ size_t net_refused_peers(const struct net *net,
 	return 0;
 }
 
-/* net/ replaces accept4 too, and its version would link the real
+/* The replacement of accept4() calls this, and the original would link the real
  * transport. */
-int refuse_accept(void) __asm__("accept4");
-int refuse_accept(void)
+bool incoming_refuses(int listener, int fd)
 {
 	sim_fail("set-up: listening sockets are not simulated");
 }

@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "tests/nodesim/admission.h"
+#include "tests/nodesim/bandwidth.h"
 #include "tests/nodesim/task.h"
 
 #include <sodium.h>
@@ -86,8 +87,8 @@ static void trace(const struct packet *p)
 			 (const uint8_t *)key);
 }
 
-static void post(const struct host *from, const struct host *to,
-		 enum net_class class_, uint8_t kind, struct bytes body)
+void network_post(const struct host *from, const struct host *to,
+		  enum net_class class_, uint8_t kind, struct bytes body)
 {
 	struct net *net = nets[to - hosts];
 	uint64_t *last = &link_of(from, to)->last_arrival[class_];
@@ -129,7 +130,8 @@ void network_send(const struct net *net, unsigned identity,
 		    (to->is_byzantine && !blind_twin(kind, &body)) ||
 		    (network.drops && network.drops(net->host, to, kind)))
 			continue;
-		post(net->host, to, class_, kind, body);
+		if (!bandwidth_take(net->host, to, class_, kind, body))
+			network_post(net->host, to, class_, kind, body);
 	}
 }
 
@@ -137,7 +139,7 @@ void network_send_proof(const struct host *from, const struct host *to,
 			struct bytes body)
 {
 	if (network_can_dial(from, to))
-		post(from, to, NET_CONTROL, STRANGER_PROOF, body);
+		network_post(from, to, NET_CONTROL, STRANGER_PROOF, body);
 }
 
 static void receive_unconnected(const struct net *net, const struct packet *p)
@@ -236,6 +238,7 @@ static void close_link(const struct host *from, const struct host *to,
 	if (!link->is_open)
 		return;
 	link->is_open = false;
+	bandwidth_close(from, to);
 	for (struct packet **place = &net->inbox, *p; (p = *place);) {
 		const bool is_affected = p->from == from && p->kind != CLOSE;
 
@@ -250,7 +253,7 @@ static void close_link(const struct host *from, const struct host *to,
 	if (is_silent)
 		link->timeout = sim.now + SILENCE_TIMEOUT;
 	else
-		post(from, to, NET_CONTROL, CLOSE, (struct bytes){0});
+		network_post(from, to, NET_CONTROL, CLOSE, (struct bytes){0});
 }
 
 static void disconnect(const struct host *a, const struct host *b,
@@ -319,8 +322,9 @@ static void send_ping(const struct host *from, const struct host *to)
 		net->height, net->first,
 		(int64_t)(host_wall_ms(from) - host_uptime(to) / MS)};
 
-	post(from, to, NET_CONTROL, link->is_open ? WIRE_PING : WIRE_HELLO,
-	     (struct bytes){(const uint8_t *)&ping, sizeof(ping)});
+	network_post(from, to, NET_CONTROL,
+		     link->is_open ? WIRE_PING : WIRE_HELLO,
+		     (struct bytes){(const uint8_t *)&ping, sizeof(ping)});
 	link->is_open = true;
 	link->timeout = 0;
 	link->ping_due = sim.now + PING_INTERVAL;
@@ -353,7 +357,7 @@ static void dial(struct net *net, const struct host *to)
 	if (!network_can_dial(from, to) || !responds(to) || peer->is_guest) {
 		back_off(d);
 	} else if (!admission_accepts(peer, from)) {
-		post(to, from, NET_CONTROL, REFUSAL, (struct bytes){0});
+		network_post(to, from, NET_CONTROL, REFUSAL, (struct bytes){0});
 		d->due = sim.now + REFUSED_INTERVAL;
 	} else {
 		*d = peer->dials[from - hosts] = (struct dial){0};
@@ -371,7 +375,7 @@ static void maintain(struct net *net, const struct host *from)
 
 	if (link->timeout > 0 && sim.now >= link->timeout) {
 		link->timeout = 0;
-		post(from, to, NET_CONTROL, CLOSE, (struct bytes){0});
+		network_post(from, to, NET_CONTROL, CLOSE, (struct bytes){0});
 	}
 	if (link->is_open && sim.now > link->ping_due + SILENCE_TIMEOUT)
 		network_disconnect(from, to);

@@ -38,7 +38,7 @@ void network_heal(void);
 /* End the host's connections. Peers notice a silent end only by a timeout. */
 void network_unplug(const struct host *h, bool is_silent);
 
-/* --- For net_api.c and admission.c --- */
+/* --- For net_api.c, admission.c and bandwidth.c --- */
 
 /* A node's knowledge of one key. */
 struct peer {
@@ -77,6 +77,9 @@ struct net *network_of(const struct host *h);
 /* Send an epoch proof without a connection. */
 void network_send_proof(const struct host *from, const struct host *to,
 			struct bytes body);
+/* Deliver a message after the network's delay. */
+void network_post(const struct host *from, const struct host *to,
+		  enum net_class class_, uint8_t kind, struct bytes body);
 /* Send to every connected host that has the identity's key. */
 void network_send(const struct net *net, unsigned identity,
 		  enum net_class class_, uint8_t kind, struct bytes body);

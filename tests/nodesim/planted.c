@@ -1,4 +1,5 @@
-/* Further faults are in disk.c, database.c, planted_recall.c and sign_log.c. */
+/* Further faults are in bandwidth.c, disk.c, database.c, planted_recall.c and
+ * sign_log.c. */
 #include "tests/nodesim/planted.h"
 
 #include "db/checkpoint_note.h"
@@ -19,6 +20,8 @@ enum planted planted;
 #define PLANTED_NAME(symbol, name) [PLANTED_##symbol] = (name),
 const char *const PLANTED_NAMES[PLANTED_COUNT] = {PLANTED_FAULTS(PLANTED_NAME)};
 const char *const PLANTED_TESTS[PLANTED_COUNT] = {
+	[PLANTED_NO_SEND_WINDOW] =
+		"a_burst_on_slow_links_delays_no_other_member",
 	[PLANTED_ACCEPTED_BEFORE_WRITE] =
 		"an_accepted_transaction_survives_a_power_cut",
 	[PLANTED_RECALL_OMITS_NULLIFY] =

@@ -24,6 +24,7 @@
 	X(CAN_STOP_COUNTS_ITSELF, "can-stop-counts-itself")                    \
 	X(SIGNS_ON_OLD_DATA, "signs-on-old-data")                              \
 	X(ADMITS_BY_OLD_DATA, "admits-by-old-data")                            \
+	X(NO_SEND_WINDOW, "no-send-window")                                    \
 	X(SEEDS_KEPT, "seeds-kept")                                            \
 	X(ACCEPTED_BEFORE_WRITE, "accepted-before-write")                      \
 	X(RECALL_OMITS_NULLIFY, "recall-omits-nullify")

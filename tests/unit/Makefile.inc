@@ -435,6 +435,7 @@ tests_unit_monitor_suites_LDADD = $(UNIT_LIBS) libmonitor.a $(GOVERNANCE_LIBS)
 UNIT_NET = \
 	tests/unit/net/test_net.c \
 	tests/unit/net/test_net_book.c \
+	tests/unit/net/test_send_window.c \
 	tests/unit/net/test_net_clocks.c \
 	tests/unit/net/test_net_codec.c \
 	tests/unit/net/test_net_cut.c \
@@ -467,6 +468,7 @@ tests_unit_net_test_zap_LDADD = $(tests_unit_net_suites_LDADD)
 UNIT_NODE = \
 	tests/unit/node/test_allowance.c \
 	tests/unit/node/test_assessment.c \
+	tests/unit/node/test_awaited.c \
 	tests/unit/node/test_block_range.c \
 	tests/unit/node/test_claims.c \
 	tests/unit/node/test_epoch.c \

@@ -306,7 +306,8 @@ static const struct doc_setting THROUGHPUT[] = {
 	 "or for up to 400 ms among distant validators",
 	 NULL},
 	{"batch_bytes",
-	 "Size at which a transaction batch is built without further waiting",
+	 "Size at which a transaction batch is built without further waiting. "
+	 "Slow links make batches smaller",
 	 NULL},
 	{"batch_txs",
 	 "Number of transactions at which a batch is built without further "

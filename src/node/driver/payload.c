@@ -13,6 +13,7 @@
 #include "net/codec.h"
 #include "net/inflow.h"
 #include "node/commit/commit.h"
+#include "node/driver/bandwidth.h"
 #include "node/driver/clocks.h"
 #include "node/driver/drive.h"
 #include "node/driver/evidence.h"
@@ -87,11 +88,17 @@ static void request_batch(struct node *n, const struct batch_ref *ref,
 	ask_peer(n, peer, WIRE_BATCH_REQUEST, body);
 }
 
-static bool is_synced(const struct node *n, const struct pooled_block *b)
+/* Whether the block is finalised, and the next to be applied. */
+static bool is_head(const struct node *n, const struct pooled_block *b)
 {
 	const struct commit_item *next = n->commit.queue;
 
-	return next && next->synced && hash_equal(&next->digest, &b->digest);
+	return next && hash_equal(&next->digest, &b->digest);
+}
+
+static bool is_synced(const struct node *n, const struct pooled_block *b)
+{
+	return is_head(n, b) && n->commit.queue->synced;
 }
 
 /* The batches of a synced block come from several validators. Other peers' data
@@ -126,6 +133,21 @@ static bool is_request_due(struct node *n, struct pooled_block *b, uint64_t now)
 		return true;
 	b->timer.allows_grace = is_synced(n, b);
 	return transfer_timer_expired(&b->timer, &pace, batch_inflow(n, b));
+}
+
+/* Whether the missing batch must be requested now. */
+static bool claim_request(struct node *n, const struct batch_ref *ref,
+			  uint64_t transit_ms, uint64_t now)
+{
+	const uint32_t origin = epoch_voter_of(n, ref->origin);
+	const struct awaited_facts facts = {
+		.transit_ms = transit_ms,
+		.is_origin_up =
+			origin < n->voters.count &&
+			net_peer_is_up(n->net, &n->voters.voters[origin].key),
+		.is_coming = batchpool_is_coming(n->batches, ref)};
+
+	return awaited_claim(&n->payload.awaited, &ref->digest, facts, now);
 }
 
 /* --- Batches that their origin should not have sent --- */
@@ -214,7 +236,8 @@ bool payload_complete(struct node *n, struct pooled_block *b)
 {
 	uint64_t now = clock_mono_ms();
 	bool ask = is_request_due(n, b, now);
-	uint32_t missing = 0;
+	uint32_t missing = 0, awaited = 0, requested = 0;
+	uint64_t transit_ms = 0;
 
 	for (uint32_t i = 0; i < b->ref_count; i++) {
 		const struct batch_ref *ref = &b->refs[i];
@@ -229,10 +252,22 @@ bool payload_complete(struct node *n, struct pooled_block *b)
 		if (!batch && ask && pruning_has_batch(n, ref))
 			continue;
 		missing++;
-		if (!batch && ask)
+		if (!batch && is_head(n, b))
+			awaited_note_lag(&n->payload.awaited, now);
+		if (batch || !ask)
+			continue;
+		if (awaited + requested == 0 && !is_synced(n, b))
+			transit_ms = bandwidth_transit_ms(n);
+		if (claim_request(n, ref, transit_ms, now)) {
 			request_batch(n, ref, b);
+			requested++;
+		} else {
+			awaited++;
+		}
 	}
-	if (missing > 0 && ask) {
+	if (awaited > 0 && requested == 0) {
+		b->asked_ms = now;
+	} else if (missing > 0 && ask) {
 		b->asked_ms = now;
 		b->attempts++;
 		transfer_timer_start(&b->timer, batch_inflow(n, b),
@@ -489,6 +524,18 @@ static bool state_needs_block(struct node *n, const struct consensus_ask *ask,
 	       epoch_wants_blocks(n) || clocks_need_block(n);
 }
 
+/* A view that has failed may have listed more than the links can carry. */
+static uint64_t origin_limit(struct node *n, const struct consensus_ask *ask)
+{
+	const struct block_header *parent =
+		consensus_block(n->consensus, &ask->digest);
+
+	return bandwidth_origin_bytes(n,
+				      parent && parent->epoch == n->voters.epoch
+					      ? ask->view - parent->view - 1
+					      : 0);
+}
+
 static void build(struct node *n, const struct consensus_ask *ask,
 		  struct consensus_event *ev)
 {
@@ -497,7 +544,8 @@ static void build(struct node *n, const struct consensus_ask *ask,
 	size_t count;
 
 	list_ancestors(n, &ask->digest, 1);
-	count = batchpool_collect(n->batches, refs, LIMIT_BLOCK_BATCHES);
+	count = batchpool_collect(n->batches, refs, LIMIT_BLOCK_BATCHES,
+				  origin_limit(n, ask));
 	list_ancestors(n, &ask->digest, -1);
 	ev->built.view = n->payload.built_view = ask->view;
 	ev->built.time_ms =

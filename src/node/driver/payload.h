@@ -4,6 +4,7 @@
 
 #include "base/lasting.h"
 #include "consensus/consensus.h"
+#include "node/driver/awaited.h"
 #include "node/driver/blockpool.h"
 
 struct node;
@@ -14,6 +15,7 @@ struct payload_state {
 	struct batch_ref built[LIMIT_BLOCK_BATCHES];
 	size_t built_count;
 	uint64_t built_view;
+	struct awaited_batches awaited;
 	struct lasting full_blockpool, bad_batches;
 };
 

@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "net/outflow.h"
 #include "node/bridge_host.h"
 #include "node/api/events.h"
 #include "node/archive/archive.h"
@@ -378,6 +379,14 @@ static void on_batch(struct node *n, const struct public_key *peer,
 		blame(n, peer, e, "batch", &text);
 }
 
+static void send_batch(struct node *n, const struct public_key *peer,
+		       struct bytes raw)
+{
+	serve_charge(n, peer, raw.size);
+	if (!net_is_queued(n->net, peer, WIRE_BATCH, raw))
+		send_body(n, peer, WIRE_BATCH, raw);
+}
+
 static void on_batch_request(struct node *n, const struct public_key *peer,
 			     struct bytes body)
 {
@@ -398,16 +407,14 @@ static void on_batch_request(struct node *n, const struct public_key *peer,
 		return;
 	raw = batchpool_raw(n->batches, &m.digest);
 	if (raw.data) {
-		serve_charge(n, peer, raw.size);
-		send_body(n, peer, WIRE_BATCH, raw);
+		send_batch(n, peer, raw);
 		return;
 	}
 	ref = (struct batch_ref){m.origin, m.sequence, m.digest};
 	key = key_batch(&ref);
 	if (blockstore_get(n->store, &key, &value, &size) != ERR_OK)
 		return;
-	serve_charge(n, peer, size);
-	send_body(n, peer, WIRE_BATCH, (struct bytes){value, size});
+	send_batch(n, peer, (struct bytes){value, size});
 	free(value);
 }
 
@@ -641,6 +648,7 @@ void receive_peer_again(void *context, const struct public_key *peer)
 	quarantine_on_peer_up(n, peer);
 	history_on_peer_up(n, peer);
 	sync_on_peer_up(n);
+	serve_on_peer_up(n, peer);
 	epoch_on_peer_up(n);
 	link_reports_on_peer_up(n, peer);
 	proof_exchange_on_peer_up(n, peer);

@@ -21,6 +21,8 @@ struct origin {
 	size_t checking_bytes;
 	uint32_t workable; /* held and unlisted */
 	uint64_t distrusted_until_ms;
+	/* The latest batch that the origin itself has sent. */
+	uint64_t sent_sequence, sent_ms;
 };
 
 struct retired_batch {
@@ -433,6 +435,27 @@ static bool is_welcome(const struct batchpool *pool,
 	return c->wanted(c->context, &ref->digest);
 }
 
+static void note_sender(struct batchpool *pool, const struct batch_ref *ref,
+			const struct public_key *sender)
+{
+	struct origin *o = find_origin(pool, ref->origin);
+
+	if (!public_key_equal(sender, &o->who.key))
+		return;
+	o->sent_ms = clock_mono_ms();
+	if (ref->sequence > o->sent_sequence)
+		o->sent_sequence = ref->sequence;
+}
+
+bool batchpool_is_coming(const struct batchpool *pool,
+			 const struct batch_ref *ref)
+{
+	const struct origin *o = find_origin(pool, ref->origin);
+
+	return o && o->sent_ms > 0 && ref->sequence > o->sent_sequence &&
+	       clock_mono_ms() < o->sent_ms + BATCHPOOL_PAUSE_MS;
+}
+
 enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 			   const struct public_key *sender,
 			   struct err_text *text)
@@ -449,6 +472,7 @@ enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 		e = compute_ref(pool, &ref, &batch, text);
 	if (e != ERR_OK)
 		return e;
+	note_sender(pool, &ref, sender);
 	if (batchpool_find(pool, &ref.digest))
 		return ERR_OK;
 	if (!is_welcome(pool, &ref, raw.size, sender))
@@ -554,23 +578,25 @@ static bool is_under_way(const struct pooled_batch *b)
 }
 
 size_t batchpool_collect(const struct batchpool *pool, struct batch_ref *refs,
-			 size_t max)
+			 size_t max, uint64_t origin_bytes)
 {
-	bool *waits = mem_alloc((pool->origin_count + 1) * sizeof(*waits));
+	uint64_t *used = mem_alloc((pool->origin_count + 1) * sizeof(*used));
 	const struct pooled_batch *b;
 	size_t n = 0;
 
 	DL_FOREACH (pool->by_age, b) {
-		bool *origin_waits = &waits[origin_of(pool, b) - pool->origins];
+		uint64_t *bytes = &used[origin_of(pool, b) - pool->origins];
 
 		if (n == max)
 			break;
-		if (is_under_way(b))
-			*origin_waits = true;
-		else if (is_workable(pool, b) && !*origin_waits)
+		if (is_under_way(b)) {
+			*bytes = origin_bytes;
+		} else if (is_workable(pool, b) && *bytes < origin_bytes) {
 			refs[n++] = b->ref;
+			*bytes += b->size;
+		}
 	}
-	free(waits);
+	free(used);
 	return payload_sort(refs, n);
 }
 

@@ -98,6 +98,11 @@ void batchpool_set_origins(struct batchpool *pool,
 enum err batchpool_receive(struct batchpool *pool, struct bytes raw,
 			   const struct public_key *sender,
 			   struct err_text *text) MUST_USE;
+/* Whether the origin, which sends its batches in order, has not reached this
+ * batch yet, and has sent another within BATCHPOOL_PAUSE_MS. */
+#define BATCHPOOL_PAUSE_MS 2000u
+bool batchpool_is_coming(const struct batchpool *pool,
+			 const struct batch_ref *ref);
 /* Add a batch that this node built from verified transactions. It is copied
  * and passed to `write`. */
 void batchpool_add_own(struct batchpool *pool, const struct batch_ref *ref,
@@ -125,9 +130,10 @@ void batchpool_set_protocol(struct batchpool *pool, uint32_t version);
 /* Held and unlisted batches, oldest first, at most `max`, in payload order;
  * of several of one origin and sequence one, the others are for later blocks.
  * No batch overtakes an earlier batch of its origin that is still being
- * verified, so that a client's transactions keep their order. */
+ * verified, so that a client's transactions keep their order. An origin's
+ * batches end with the one that reaches `origin_bytes`, which is not 0. */
 size_t batchpool_collect(const struct batchpool *pool, struct batch_ref *refs,
-			 size_t max);
+			 size_t max, uint64_t origin_bytes);
 /* Is there any that batchpool_collect would give, or soon will? */
 bool batchpool_has_work(const struct batchpool *pool);
 /* Of how many origins those are. */

@@ -5,7 +5,9 @@
 #include "node/mempool/seal.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "net/outflow.h"
 #include "node/commit/commit.h"
+#include "node/driver/bandwidth.h"
 #include "node/driver/drive.h"
 #include "node/driver/payload.h"
 #include "node/mempool/forward.h"
@@ -17,6 +19,10 @@
  * block lists it. */
 #define TELL_BYTES	    (1u << 20)
 #define WRITE_AT_ONCE_BYTES (64u * 1024u)
+/* Full links are checked at this interval, plus a sixteenth of the wait. */
+#define LINK_CHECK_MS 2u
+/* The time for which a batch shows what the links can take. */
+#define CUT_VALID_MS 2000u
 
 /* Looked at again in each turn of the loop. */
 static bool may_seal(const struct node *n)
@@ -43,6 +49,47 @@ void seal_on_signature(struct node *n)
 			  batch_attach(&s->closed, &signature));
 }
 
+/* Whether the links need more time for earlier batches. A straggler would never
+ * catch up with a quorum that is always busy. It gets half as much time again
+ * as the quorum has needed, which is all that a faulty validator can cost. */
+static bool must_wait(struct seal_state *s, const struct bandwidth *links,
+		      uint64_t now)
+{
+	if (links->is_full || (links->has_straggler && !links->is_idle)) {
+		s->full_ms = s->full_ms ? s->full_ms : now;
+		s->spare_until_ms = now + (now - s->full_ms) / 2;
+		s->check_ms = now + LINK_CHECK_MS + (now - s->full_ms) / 16;
+		return true;
+	}
+	if (links->has_straggler && now < s->spare_until_ms) {
+		s->check_ms = now + LINK_CHECK_MS;
+		return true;
+	}
+	s->full_ms = 0;
+	return false;
+}
+
+/* The size at which the next batch ends, or 0 while the links are full.
+ * Transactions then wait in the mempool, where they delay no vote. */
+static uint64_t batch_limit(struct node *n, uint64_t now)
+{
+	struct seal_state *s = &n->seal;
+
+	if (now < s->check_ms)
+		return 0;
+
+	const struct bandwidth links = bandwidth_of_quorum(n);
+	uint64_t limit = links.window_bytes / 2;
+
+	if (must_wait(s, &links, now))
+		return 0;
+	/* With a slow signer, such batches would never widen the window. */
+	if (links.is_idle && !links.has_straggler &&
+	    now < s->cut_ms + CUT_VALID_MS && limit < 2 * s->cut_bytes)
+		limit = 2 * s->cut_bytes;
+	return limit < n->config->batch_bytes ? limit : n->config->batch_bytes;
+}
+
 static bool seal_one(struct node *n)
 {
 	struct batch_builder b;
@@ -52,15 +99,27 @@ static bool seal_one(struct node *n)
 
 	if (n->seal.is_signing || n->forward.lacks_token)
 		return false;
+
+	const uint64_t limit = batch_limit(n, now);
+
+	if (limit == 0) {
+		node_arm(n, &n->seal.timer, n->seal.check_ms);
+		return false;
+	}
 	ref.sequence = n->seal.next_sequence;
 	batch_begin(&b, n->seal.buffer, n->config->batch_bytes + LIMIT_TX_BYTES,
 		    &n->genesis_hash, ref.origin, ref.sequence);
 	while ((tx = txpool_peek(n->txpool)) &&
-	       b.count < n->config->batch_txs &&
-	       b.out.size < n->config->batch_bytes && batch_add(&b, tx))
+	       b.count < n->config->batch_txs && b.out.size < limit &&
+	       batch_add(&b, tx))
 		txpool_pop(n->txpool, ref.sequence, now);
 	if (b.count == 0)
 		return false;
+	n->seal.cut_bytes =
+		tx && b.out.size >= limit && limit < n->config->batch_bytes
+			? limit
+			: 0;
+	n->seal.cut_ms = now;
 	n->seal.next_sequence++;
 	batch_close(&b, &ref.digest);
 	n->seal.closed = b;
@@ -79,7 +138,9 @@ static uint64_t seal_at(const struct node *n)
 	const uint64_t paced = pacing_seal_at(&n->pacing, since);
 	uint64_t at;
 
-	if (txpool_ready_count(n->txpool) >= c->batch_txs ||
+	/* The rest of a batch that the links have cut was due with it. */
+	if (n->seal.cut_bytes > 0 ||
+	    txpool_ready_count(n->txpool) >= c->batch_txs ||
 	    txpool_ready_bytes(n->txpool) >= c->batch_bytes)
 		return 0;
 	at = batchpool_own_waiting(n->batches) > 0
@@ -181,7 +242,9 @@ static void tell_one(void *context, const struct pooled_batch *b)
 {
 	struct telling *t = context;
 
-	if (b->size > TELL_BYTES - t->bytes)
+	if (b->size > TELL_BYTES - t->bytes ||
+	    net_is_queued(t->n->net, t->peer, WIRE_BATCH,
+			  (struct bytes){b->raw, b->size}))
 		return;
 	t->bytes += b->size;
 	if (net_send(t->n->net, t->peer, wire_kind_class(WIRE_BATCH),

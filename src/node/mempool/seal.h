@@ -12,6 +12,12 @@ struct seal_state {
 	struct ev_timer timer;
 	uint8_t *buffer; /* LIMIT_BATCH_BYTES */
 	uint64_t next_sequence;
+	/* The size and time of the last batch, if the links limited that size;
+	 * otherwise 0. */
+	uint64_t cut_bytes, cut_ms;
+	/* While the links are full: since when, and the next check. */
+	uint64_t full_ms, check_ms;
+	uint64_t spare_until_ms; /* the end of a pause for a slower link */
 	/* The batch in `buffer` that waits for its signature. */
 	bool is_signing;
 	struct batch_builder closed;

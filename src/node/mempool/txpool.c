@@ -969,6 +969,9 @@ void txpool_pop(struct txpool *pool, uint64_t batch, uint64_t now_ms)
 	struct pooled *p = next_ready(pool);
 
 	assert(p);
+	/* A backlog can outlast the submissions, which detect an overload. */
+	if (clock_span_ms(p->since_ms, now_ms) >= OVERLOAD_GRACE_MS)
+		pool->overload.is_active = true;
 	now_sent(pool, p, batch, now_ms);
 }
 

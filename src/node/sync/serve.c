@@ -13,6 +13,7 @@
 #include "base/log.h"
 #include "crypto/keyed_uthash.h"
 #include "net/codec.h"
+#include "net/outflow.h"
 #include "node/commit/commit.h"
 
 #include <stdlib.h>
@@ -22,6 +23,9 @@
  * with its blocks; headers and the certificate have the rest of a message. */
 #define ENOUGH_BYTES (320u * 1024u)
 #define ANSWER_BYTES (896u * 1024u)
+/* A connected validator has usually received the batches of this many last
+ * blocks. */
+#define RECENT_BLOCKS 16u
 /* Around a block, a header or a batch on the wire, at most. */
 #define FRAME_BYTES 16u
 /* What reading one block or batch costs beside its bytes. */
@@ -46,6 +50,7 @@ struct served {
 	struct public_key key;
 	struct share share;
 	bool validator;
+	uint64_t up_height; /* of this node, when the peer connected */
 	struct bucket submissions;
 	struct wire_sync_request waiting; /* from_height 0: none */
 	UT_hash_handle hh;
@@ -77,6 +82,11 @@ static struct served *get(struct node *n, const struct public_key *peer)
 	s->validator = electorate_find(&n->voters, peer) >= 0;
 	HASH_ADD(hh, n->serve.by_key, key, sizeof(s->key), s);
 	return s;
+}
+
+void serve_on_peer_up(struct node *n, const struct public_key *peer)
+{
+	get(n, peer)->up_height = commit_final_height(n);
 }
 
 void serve_turn(struct node *n)
@@ -132,6 +142,9 @@ struct answer {
 	struct bytes headers[WIRE_SYNC_HEADERS_MAX];
 	size_t bytes;
 	size_t reads;
+	/* If not 0, recent blocks go without batches beyond this size, because
+	 * a second copy would delay the votes on a slow link. */
+	uint64_t recent_bytes;
 	bool has_packed;
 	uint32_t epoch; /* of the last block added */
 	bool ends;	/* its epoch */
@@ -188,7 +201,8 @@ static void add_batches(struct answer *a, const struct stored_block *b,
 		list[i] = keep(&a->arena, value, size);
 		free(value);
 		bytes += size + FRAME_BYTES;
-		if (!list[i].data || a->bytes + bytes > ANSWER_BYTES)
+		if (!list[i].data || a->bytes + bytes > ANSWER_BYTES ||
+		    (a->recent_bytes > 0 && a->bytes + bytes > a->recent_bytes))
 			return;
 	}
 	if (!list)
@@ -216,7 +230,8 @@ static bool add_block(struct answer *a, uint64_t height)
 	out->payload = keep_payload(&a->arena, &b.block);
 	a->bytes += out->header.size + out->payload.size + FRAME_BYTES;
 	add_batches(a, &b.block, out);
-	added = a->m.count == 0 || out->batch_count == b.block.ref_count;
+	added = a->m.count == 0 || a->recent_bytes > 0 ||
+		out->batch_count == b.block.ref_count;
 	if (added) {
 		a->epoch = b.block.header.epoch;
 		a->ends = block_seals(&b.block.header);
@@ -410,6 +425,9 @@ static void answer(struct node *n, struct served *s)
 	a->m.blocks = a->blocks;
 	a->m.headers = a->headers;
 	a->m.height = last;
+	if (s->validator && height > s->up_height &&
+	    last - height < RECENT_BLOCKS)
+		a->recent_bytes = net_outflow(n->net, &s->key).window_bytes / 4;
 	while (height <= last && !a->ends && a->m.count < m.max_blocks &&
 	       a->m.count < WIRE_SYNC_BLOCKS_MAX && a->bytes < ENOUGH_BYTES &&
 	       add_block(a, height))

@@ -24,6 +24,7 @@ struct serve_state {
 
 void serve_init(struct node *n);
 void serve_fini(struct node *n);
+void serve_on_peer_up(struct node *n, const struct public_key *peer);
 /* Call after the validator set has changed. */
 void serve_turn(struct node *n);
 void serve_on_request(struct node *n, const struct public_key *peer,

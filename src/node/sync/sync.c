@@ -18,6 +18,7 @@
 #include "net/codec.h"
 #include "net/inflow.h"
 #include "node/commit/commit.h"
+#include "node/driver/bandwidth.h"
 #include "node/driver/drive.h"
 #include "node/epoch/later_epoch.h"
 #include "node/epoch/transition.h"
@@ -363,6 +364,22 @@ static void ask_if_free(struct node *n)
 		ask(n);
 }
 
+/* A tip can overtake the votes of its block, and the response to a request
+ * would repeat all the batches of that block. */
+static bool awaits_votes(struct node *n)
+{
+	const uint64_t now = clock_mono_ms();
+	const uint64_t height = commit_final_height(n);
+
+	if (claims_highest(&n->sync.claims, now) <= height)
+		return false;
+	if (n->sync.awaited_height != height + 1) {
+		n->sync.awaited_height = height + 1;
+		n->sync.awaited_until_ms = now + bandwidth_transit_ms(n);
+	}
+	return now < n->sync.awaited_until_ms;
+}
+
 /* A validator that is a block or two behind hears the rest from consensus, and
  * votes meanwhile; one that stands still, or is far behind, does not. */
 static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
@@ -385,7 +402,8 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 	tell_behind(n);
 	verify_log_progress(n);
 	stranded_tick(n);
-	if (should_ask(n) || still || (lacks && n->sync.lacked))
+	if (should_ask(n) || (still && !awaits_votes(n)) ||
+	    (lacks && n->sync.lacked))
 		ask_if_free(n);
 	n->sync.seen_height = commit_final_height(n);
 	n->sync.lacked = lacks;

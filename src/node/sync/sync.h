@@ -31,8 +31,10 @@ struct sync_state {
 	uint64_t proven; /* by a finalization */
 	uint64_t entry;	 /* the target once enough peers had reported */
 	bool has_entered;
-	uint64_t looked_ms;   /* monotonic; last poll of the heights in net */
-	uint64_t seen_height; /* own height at the last tick */
+	uint64_t looked_ms; /* monotonic; last poll of the heights in net */
+	/* A claimed block whose votes may be on their way until that time. */
+	uint64_t awaited_height, awaited_until_ms;
+	uint64_t seen_height;	     /* own height at the last tick */
 	struct public_key asked;     /* peer of the pending request */
 	uint64_t asked_ms;	     /* monotonic; 0: no pending request */
 	struct transfer_timer timer; /* of that request */

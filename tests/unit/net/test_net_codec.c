@@ -544,6 +544,36 @@ static void consensus_goes_first_and_the_others_take_turns(void **state)
 	outbox_clear(&outbox);
 }
 
+static void bulk_data_can_be_passed_found_and_expired(void **state)
+{
+	const size_t limits[NET_CLASSES] = {10000, 10000, 10000, 10000};
+	static const uint8_t BODY[3];
+	enum net_class class_;
+
+	(void)state;
+	outbox_init(&outbox, limits);
+	put(NET_BATCH, WIRE_BATCH, 2, OUTBOX_TAKEN, 0);
+	put(NET_SYNC, WIRE_SYNC_BLOCKS, 2, OUTBOX_TAKEN, 0);
+	assert_null(outbox_next_urgent(&outbox, &class_));
+	assert_true(
+		outbox_contains(&outbox, WIRE_BATCH, (struct bytes){BODY, 2}));
+	assert_false(
+		outbox_contains(&outbox, WIRE_BATCH, (struct bytes){BODY, 3}));
+	put(NET_CONTROL, WIRE_TIP, 0, OUTBOX_TAKEN, 0);
+	assert_int_equal(outbox_next_urgent(&outbox, &class_)->data[0],
+			 WIRE_TIP);
+	outbox_pop(&outbox, class_);
+
+	const uint64_t due_ms =
+		outbox_next(&outbox, &class_)->made_ms + OUTBOX_BATCH_AGE_MS;
+
+	assert_int_equal(outbox_expire(&outbox, due_ms - 1), 0);
+	assert_int_equal(outbox_expire(&outbox, due_ms), 1);
+	assert_int_equal(take(), WIRE_SYNC_BLOCKS);
+	assert_true(outbox_empty(&outbox));
+	outbox_clear(&outbox);
+}
+
 static void a_full_queue_drops_or_refuses_by_its_class(void **state)
 {
 	struct net_frame *f = frame_new(0, NULL, 0);
@@ -611,6 +641,7 @@ TEST_SUITE(test_net_codec)
 		WIRE_TEST(kinds_have_names_and_classes),
 		WIRE_TEST(consensus_goes_first_and_the_others_take_turns),
 		WIRE_TEST(a_full_queue_drops_or_refuses_by_its_class),
+		WIRE_TEST(bulk_data_can_be_passed_found_and_expired),
 		WIRE_TEST(a_queue_keeps_its_order_when_it_grows),
 	};
 

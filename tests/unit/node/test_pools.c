@@ -253,10 +253,12 @@ static void what_a_later_version_brings_waits_for_it(void **state)
 		assert_int_equal(held->state, BATCH_HELD);
 		assert_int_equal(held->since, PROTOCOL_VALIDATOR_CHANGES);
 		assert_false(batchpool_has_work(w->pool));
-		assert_int_equal(batchpool_collect(w->pool, &ref, 1), 0);
+		assert_int_equal(
+			batchpool_collect(w->pool, &ref, 1, UINT64_MAX), 0);
 		batchpool_set_protocol(w->pool, PROTOCOL_VALIDATOR_CHANGES);
 		assert_true(batchpool_has_work(w->pool));
-		assert_int_equal(batchpool_collect(w->pool, &ref, 1), 1);
+		assert_int_equal(
+			batchpool_collect(w->pool, &ref, 1, UINT64_MAX), 1);
 		batchpool_set_protocol(w->pool, PROTOCOL_VALIDATOR_CHANGES - 1);
 		finalise_batch(w->pool, &digest);
 		assert_int_equal(batchpool_restore(w->pool, raw, NULL), ERR_OK);
@@ -351,6 +353,31 @@ static void invalid_batches_do_not_pile_up(void **state)
 	world_free(w);
 }
 
+static void a_block_lists_a_limited_amount_of_each_origin(void **state)
+{
+	struct world *w = world_new();
+	struct batch_ref refs[LIMIT_BLOCK_BATCHES];
+	struct hash digest;
+
+	(void)state;
+	for (unsigned int i = 0; i < 6; i++)
+		assert_int_equal(
+			receive(w,
+				make_batch(w, i % 2, 5 + i, 1, false, &digest),
+				i % 2),
+			ERR_OK);
+	assert_int_equal(
+		batchpool_collect(w->pool, refs, LIMIT_BLOCK_BATCHES, 1), 2);
+	assert_int_equal(refs[0].sequence, 5);
+	assert_int_equal(refs[1].sequence, 6);
+	assert_int_equal(
+		batchpool_collect(w->pool, refs, LIMIT_BLOCK_BATCHES,
+				  3 * batchpool_find(w->pool, &digest)->size /
+					  2),
+		4);
+	world_free(w);
+}
+
 static void batches_of_one_sequence_go_into_different_blocks(void **state)
 {
 	struct world *w = world_new();
@@ -363,12 +390,14 @@ static void batches_of_one_sequence_go_into_different_blocks(void **state)
 		assert_int_equal(
 			receive(w, make_batch(w, 0, 5, 1, false, &digest), 0),
 			ERR_OK);
-	assert_int_equal(batchpool_collect(w->pool, refs, LIMIT_BLOCK_BATCHES),
+	assert_int_equal(batchpool_collect(w->pool, refs, LIMIT_BLOCK_BATCHES,
+					   UINT64_MAX),
 			 1);
 	first = refs[0];
 	batchpool_list(w->pool, &first.digest, 1);
 	assert_true(batchpool_has_work(w->pool));
-	assert_int_equal(batchpool_collect(w->pool, refs, LIMIT_BLOCK_BATCHES),
+	assert_int_equal(batchpool_collect(w->pool, refs, LIMIT_BLOCK_BATCHES,
+					   UINT64_MAX),
 			 1);
 	assert_false(batch_ref_equal(&refs[0], &first));
 	world_free(w);
@@ -601,11 +630,11 @@ static void who_validates_from_the_next_epoch_on_waits_for_it(void **state)
 	assert_int_equal(receive(w, make_batch(w, 0, 1, 2, false, &digest), 0),
 			 ERR_OK);
 	assert_false(batchpool_has_work(w->pool));
-	assert_int_equal(batchpool_collect(w->pool, &ref, 1), 0);
+	assert_int_equal(batchpool_collect(w->pool, &ref, 1, UINT64_MAX), 0);
 	next.early = false;
 	batchpool_set_origins(w->pool, &next, 1);
 	assert_true(batchpool_has_work(w->pool));
-	assert_int_equal(batchpool_collect(w->pool, &ref, 1), 1);
+	assert_int_equal(batchpool_collect(w->pool, &ref, 1, UINT64_MAX), 1);
 	world_free(w);
 }
 
@@ -783,6 +812,7 @@ TEST_SUITE(test_pools)
 			a_final_batch_that_comes_again_is_not_proposed),
 		cmocka_unit_test(
 			batches_of_one_sequence_go_into_different_blocks),
+		cmocka_unit_test(a_block_lists_a_limited_amount_of_each_origin),
 		cmocka_unit_test(a_batch_of_another_is_taken_only_when_wanted),
 		cmocka_unit_test(a_copy_is_judged_by_its_own_check),
 		cmocka_unit_test(

@@ -269,12 +269,14 @@ static void batches_of_one_origin_stay_in_order(void **state)
 	(void)state;
 	send_batches(s, 0, &b);
 	scene_wait(s, scene_batches_are_held, &b);
-	assert_int_equal(batchpool_collect(pool, refs, MADE_BATCHES),
-			 MADE_BATCHES);
+	assert_int_equal(
+		batchpool_collect(pool, refs, MADE_BATCHES, UINT64_MAX),
+		MADE_BATCHES);
 	/* As if a worker were still verifying the second batch. */
 	second = batchpool_find(pool, &b.refs[1].digest);
 	second->state = BATCH_CHECKING;
-	assert_int_equal(batchpool_collect(pool, refs, MADE_BATCHES), 1);
+	assert_int_equal(
+		batchpool_collect(pool, refs, MADE_BATCHES, UINT64_MAX), 1);
 	second->state = BATCH_HELD;
 	scene_free(s);
 }

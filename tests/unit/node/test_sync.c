@@ -419,6 +419,29 @@ static void a_block_waits_for_a_response_that_fits_its_batches(void **state)
 	scene_free(s);
 }
 
+/* The validator has got the batches from their origins. */
+static void
+a_connected_validator_gets_a_recent_block_without_batches(void **state)
+{
+	struct scene *s = heavy_scene();
+	struct made_block b;
+
+	(void)state;
+	scene_connect(s, 1);
+	scene_wait(s, is_linked, NULL);
+	scene_block(s, &b, NULL);
+	scene_tell_blocks(s, 0, &b, 1, MADE_BATCHES,
+			  scene_certificate(s, VOTE_FINALIZE, b.header.view,
+					    &b.digest, 0x7));
+	scene_wait(s, has_first, NULL);
+
+	const struct served_blocks got = ask_from(s, 1);
+
+	assert_int_equal(got.blocks, 1);
+	assert_int_equal(got.batches, 0);
+	scene_free(s);
+}
+
 /* The budget that an unknown peer pays for block 1. */
 static int64_t cost_of_first_block(struct scene *s)
 {
@@ -794,6 +817,8 @@ TEST_SUITE(test_sync)
 		cmocka_unit_test(a_peer_pays_for_decoding_a_pack),
 		cmocka_unit_test(
 			a_block_waits_for_a_response_that_fits_its_batches),
+		cmocka_unit_test(
+			a_connected_validator_gets_a_recent_block_without_batches),
 		cmocka_unit_test(
 			an_invalid_transaction_stops_the_node_at_every_start),
 		cmocka_unit_test(
