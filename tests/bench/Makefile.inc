@@ -27,7 +27,7 @@ tests_bench_marking_SOURCES = tests/bench/marking.c
 tests_bench_marking_LDADD = $(PROTO_LIBS) $(LEDGER_LIBS)
 
 EXTRA_DIST += tests/bench/hidden.py tests/bench/meeting.py tests/bench/secret_vote.py
-EXTRA_DIST += tests/bench/signed_record.py tests/bench/slow_catchup.py
+EXTRA_DIST += tests/bench/burst.py tests/bench/signed_record.py tests/bench/slow_catchup.py
 SECRET_SAMPLE = tests/unit/support/secret_sample.c tests/unit/support/secret_sample.h
 check_PROGRAMS += tests/bench/hidden-proofs
 tests_bench_hidden_proofs_SOURCES = tests/bench/hidden_proofs.c $(SECRET_SAMPLE)
