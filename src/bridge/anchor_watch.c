@@ -55,9 +55,17 @@ struct anchor_watch {
 	uint64_t overdue, overdue_made_ms; /* a height, or 0 */
 };
 
-bool anchor_watch_covers(const struct bridge_chain *c)
+static bool is_watched(const struct bridge_chain *c)
 {
 	return client_is_open(c) && client_is_main(c);
+}
+
+bool anchor_watch_is_only_use(const struct bridge_chain *c)
+{
+	const struct bridge_host *host = &c->main->host;
+
+	return is_watched(c) && !config_chain_has_contracts(c->config) &&
+	       !host->is_validator(host->context);
 }
 
 /* The operator's configuration takes precedence over the checked ledger. */
@@ -325,14 +333,18 @@ void anchor_watch_poll(struct bridge_chain *c)
 	const uint64_t now = clock_mono_ms();
 	struct anchor_watch *w = c->anchors;
 
-	if (w && (!anchor_watch_covers(c) ||
+	if (w && (!is_watched(c) ||
 		  !evm_address_equal(&w->log.gateway, gateway_of(c))))
 		anchor_watch_free(&c->anchors);
-	if (!anchor_watch_covers(c))
+	if (!is_watched(c))
 		return;
 	if (!c->anchors)
 		c->anchors = watch_new(c);
 	w = c->anchors;
+	/* Anchors arrive again, and the next pass checks that. */
+	if (w->overdue > 0 &&
+	    w->confirmed != newest_confirmed(client_governance(c)))
+		w->overdue = 0;
 	if (w->step == WATCH_IDLE && is_due(w, now))
 		begin_pass(w, now);
 	if (w->step == WATCH_READ && now >= w->resume_ms) {

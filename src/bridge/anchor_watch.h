@@ -17,8 +17,9 @@ struct readings;
 /* Call only while the node is in sync. */
 void anchor_watch_poll(struct bridge_chain *c);
 void anchor_watch_free(struct anchor_watch **watch);
-/* Whether the chain is the open main chain, whose anchors are compared. */
-bool anchor_watch_covers(const struct bridge_chain *c);
+/* Whether an observer has only the endpoints of the open main chain, which
+ * suffice for the comparison. */
+bool anchor_watch_is_only_use(const struct bridge_chain *c);
 /* Write the row `anchors`. Returns false if the chain has no such row. */
 bool anchor_watch_health(struct admin_check *out, const struct bridge_chain *c);
 void anchor_watch_measure(struct readings *out, const struct bridge_chain *c);

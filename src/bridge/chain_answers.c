@@ -36,10 +36,12 @@
 
 #define TELL_AFTER_MS 10000u /* a moment's trouble is none */
 
+/* Balances and simulations need verified contracts, not only an endpoint. */
 static struct bridge_chain *find_client(struct mainchain *m, uint64_t chain)
 {
 	for (unsigned i = 0; m && i < m->count; i++) {
-		if (m->clients[i].config->chain_id == chain)
+		if (m->clients[i].config->chain_id == chain &&
+		    !anchor_watch_is_only_use(&m->clients[i]))
 			return &m->clients[i];
 	}
 	return NULL;
@@ -165,9 +167,9 @@ static bool is_endpoint_used(const struct bridge_chain *c)
 	const struct bridge_host *host = &c->main->host;
 	const struct power_work *power = c->main->power;
 
-	return (power && power->chain == c) ||
+	return (power && power->chain == c) || anchor_watch_is_only_use(c) ||
 	       (!host->is_validator(host->context) &&
-		(anchor_watch_covers(c) || !host->is_in_sync(host->context)));
+		!host->is_in_sync(host->context));
 }
 
 /* Without contracts, the only routine calls are the polls of the endpoints. */
@@ -458,6 +460,7 @@ static void measure_client(struct readings *out, size_t i,
 					forecast_failures(c, &cause));
 	}
 	if (client_is_open(c) && client_is_main(c) &&
+	    !anchor_watch_is_only_use(c) &&
 	    (seen.deposits_refused[0] || seen.vault_known))
 		readings_set_at(out, METRIC_CHAIN_DEPOSITS_UNSAFE, i,
 				seen.deposits_refused[0] != '\0');
@@ -743,7 +746,8 @@ void mainchain_simulate(struct mainchain *m, uint64_t chain,
 		simulate_begin(c, batch, ticket);
 	else
 		m->host.respond(m->host.context, ticket, ERR_NO_MAIN_CHAIN,
-				"this node has no RPC endpoint for the chain",
+				"this node has no RPC endpoint for the chain, "
+				"or has not adopted its contracts",
 				NULL);
 }
 
@@ -756,7 +760,8 @@ enum err mainchain_simulate_shared(struct mainchain *m, struct json_t **out,
 
 	return c ? simulate_shared(c, out, batch, is_proposed, text)
 		 : err_set(text, ERR_NO_MAIN_CHAIN,
-			   "this node has no RPC endpoint for the chain");
+			   "this node has no RPC endpoint for the chain, or "
+			   "has not adopted its contracts");
 }
 
 enum err mainchain_balance(struct mainchain *m, struct json_t **out,

@@ -570,7 +570,7 @@ static bool fits_state(struct bridge_chain *c)
 	const struct chain_state *state = client_state(c);
 	struct err_text text = {""};
 
-	if (!state || !state->open ||
+	if (!state || !state->open || anchor_watch_is_only_use(c) ||
 	    same_contracts(&state->contracts, &c->config->contracts))
 		return true;
 	note(c,

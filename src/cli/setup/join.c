@@ -456,7 +456,7 @@ static enum err sync_with_anchors(struct joining *j)
 
 	if (!j->order.anchors)
 		return e;
-	if (e == ERR_CHECK_FAILED && !audit->is_done && !j->order.expects_loss)
+	if (e == ERR_CHECK_FAILED && !audit->is_done)
 		e = look_for_loss(j, e);
 	if (e && audit->needs_consent)
 		e = ask_consent(j);

@@ -66,6 +66,18 @@ static enum err read_anchors(struct anchor_log *log, const struct cli *cli,
 	return has_read ? ERR_OK : e;
 }
 
+static struct join_witness newest_logged(const struct anchor_log *log)
+{
+	for (size_t i = log->count; i-- > 0;) {
+		const struct logged_anchor *a = &log->anchor[i];
+
+		if (a->dropped_block == 0)
+			return (struct join_witness){a->height,
+						     a->roots.checkpoint, true};
+	}
+	return (struct join_witness){.height = 0};
+}
+
 static enum err take_chain(struct join_witness *out, struct join_chain *chain,
 			   const struct cli *cli,
 			   const struct config_chain *config,
@@ -73,7 +85,6 @@ static enum err take_chain(struct join_witness *out, struct join_chain *chain,
 {
 	enum err e = join_ask_anchor(out, config, text);
 
-	/* dropAnchor can reset the newest height although anchors remain. */
 	if (e == ERR_NOT_FOUND && config_chain_has_contracts(config))
 		e = ERR_OK;
 	if (!e)
@@ -85,7 +96,10 @@ static enum err take_chain(struct join_witness *out, struct join_chain *chain,
 		return err_set(text, ERR_CHECK_FAILED,
 			       "the gateway belongs to another network; check "
 			       "its address and the genesis hash");
-	return out->height > 0 || chain->log.count > 0 ? ERR_OK : ERR_NOT_FOUND;
+	/* A handover or dropAnchor resets the gateway's newest height. */
+	if (out->height == 0 || chain->log.is_foreign)
+		*out = newest_logged(&chain->log);
+	return out->height > 0 ? ERR_OK : ERR_NOT_FOUND;
 }
 
 static enum err take_anchor(struct join_witness *out, struct join_chain *chain,
@@ -141,8 +155,7 @@ enum err join_take_trust_anchors(struct join_order *order,
 					text);
 		order->anchors = e ? NULL : &chain->log;
 		order->needs_all_anchors = anchor != NULL;
-		order->expects_loss = !e && next->height == 0;
-		if (next->height > 0)
+		if (!e)
 			next++;
 	}
 	if (e == ERR_NOT_FOUND) {

@@ -36,11 +36,16 @@ def pay(node: Node) -> None:
     node.cli("stake", "transfer", "bob_dev", "1", "--as", "alice_whale", expect=0)
 
 
-def anchor_a_result(net: Network) -> int:
-    """Cancel a proposal, and return the height of the anchor that has this outcome."""
-    number = net.propose("henry_dao")
+def end_a_proposal(net: Network) -> int:
+    """Unlike a transfer, this also works immediately after a restore."""
+    number = int(net.propose("henry_dao", net.nodes[0]))
     net.nodes[0].cli("proposal", "cancel", str(number), "--as", "henry_dao", expect=0)
-    return int(wait_anchored(net.nodes[0], number)["height"])
+    return number
+
+
+def anchor_a_result(net: Network) -> int:
+    """Returns the height of an anchor that has a new outcome."""
+    return int(wait_anchored(net.nodes[0], end_a_proposal(net))["height"])
 
 
 def anchor_a_vote(net: Network, choice: str, state: str) -> int:
@@ -54,12 +59,13 @@ def anchor_a_vote(net: Network, choice: str, state: str) -> int:
 
 def pass_height(node: Node, height: int) -> None:
     while int(certified(node)["height"]) <= height:
-        pay(node)
+        end_a_proposal(node.network)
 
 
 def verify(node: Node | Source, history: str, *words: str) -> Row:
     """Run `anchor verify`, and check its verdict and exit code."""
-    done = node.cli("--data-dir", node.folder, "anchor", "verify", *words)
+    folder = ["--data-dir", node.folder] if isinstance(node, Node) else []
+    done = node.cli(*folder, "anchor", "verify", *words)
     expect(f"the verdict of {done.out}", (done.data.get("history"), done.code),
            (history, 0 if history == "match" else CHECK_FAILED))
     expect("valid", done.data["valid"], history == "match")
@@ -77,7 +83,7 @@ def wait_row(net: Network, node: Node | Source, text: str) -> Row:
 def wait_alert(node: Node | Source, name: str) -> None:
     wait_until(f"{name} fires", 60, lambda: any(
         (row["name"], row["state"]) == (name, "firing")
-        for row in node.cli("monitor", "alerts").data["alerts"]))
+        for row in node.cli("monitor", "alerts").data))
 
 
 def restore_all(net: Network, backup: str) -> None:
@@ -114,12 +120,14 @@ def test_unrecorded_rollback(context: Context) -> None:
     anchor_a_result(net)
     old = f"{context.folder}/old"
     copy(node, old)
-    pass_height(node, node.height() + 6)
+    for _ in range(6):
+        pay(node)
     lost = anchor_a_result(net)
     with EndPoint(chain.url, range=20) as point:
         expect("the anchor", int(verify(node, "match", "--endpoint", point.url)["height"]), lost)
         assert point.refused["range"] > 0
-        point.lie = lambda value: isinstance(value.get("result"), list) and not value.update(result=[])
+        point.lie = lambda value: (
+            {**value, "result": []} if isinstance(value.get("result"), list) else value)
         expect_in("all logs", verify(node, "not_proven", "--endpoint", point.url)["error"]["hint"])
         joiner.is_refused([node], anchor_option(net, point.url), CHECK_FAILED, "not proven")
     wait_row(net, node, f"up to height {lost}; the newest is")
@@ -150,12 +158,12 @@ def test_recorded_rollback_of_four(context: Context) -> None:
     first = anchor_a_result(net)
     backup = f"{context.folder}/old.backup"
     at(net, node.folder)("backup", "create", backup)
-    lost = anchor_a_vote(net, "for", "executed")
+    lost = anchor_a_vote(net, "for", "passed")
     expect("the verified anchor", int(verify(node, "match")["height"]), lost)
     assert first < lost
 
     restore_all(net, backup)
-    pay(node)
+    end_a_proposal(net)
     certified(node)
     join_after_consent(context, net, "early", lost)
     pass_height(node, lost)
@@ -166,6 +174,7 @@ def test_recorded_rollback_of_four(context: Context) -> None:
         expect("a warning", (row["ok"], row.get("warning")), (True, True))
         expect_in("recorded gap", verify(observer, "acknowledged")["checks"][0]["text"])
         observer.cli("health", expect=0)
+        observer.cli("monitor", "alerts", expect=0)
 
 
 @pytest.mark.slow
@@ -192,9 +201,9 @@ def test_retired_and_overdue_anchors(context: Context) -> None:
     with Source(context, made.data["dir"], alone=False) as observer:
         wait_row(net, observer, "matches every anchor")
         verify(observer, "match")
-        expect_in("bcai_anchor_age_seconds ", observer.cli("monitor", "metrics", expect=0).out)
+        expect_in("\nbcai_anchor_age_seconds ", observer.rpc("node.metrics")["text"])
 
-        chain.rpc("anvil_setBalance", node.rpc("chain.status")[0]["payer"], "0x0")
+        chain.rpc("anvil_setBalance", node.rpc("chain.status")[0]["payer"]["address"], "0x0")
         net.move_on(7 * DAY_S)
         pay(node)
         wait_until("an anchor waits", 60,
