@@ -40,7 +40,9 @@ static const char *amount_text(struct cli *cli, const json_t *payment)
 static const char *problem_text(const char *problem)
 {
 	if (strcmp(problem, "no_end_point") == 0)
-		return "this node has no RPC endpoint for the chain";
+		return "this node has no RPC endpoint for the chain, or has "
+		       "not "
+		       "adopted its contracts";
 	if (strcmp(problem, "budget") == 0)
 		return "the RPC call budget for balance queries is used up; "
 		       "try again later";
