@@ -224,31 +224,42 @@ static enum err gather(struct gathering *g, const char *config)
 	return e ? e : g->error;
 }
 
-enum err backup_secrets_seal(struct bytes *sealed,
-			     const struct stream_key *ledger,
-			     const char *data_dir, const char *config,
-			     const struct passphrase *passphrase,
-			     struct err_text *omitted, struct err_text *text)
+enum err backup_secrets_gather(struct bytes *files, const char *data_dir,
+			       const char *config, struct err_text *omitted,
+			       struct err_text *text)
 {
 	struct gathering g = {
 		.data_dir = data_dir, .text = text, .omitted = omitted};
-	struct bytes files;
 	enum err e;
 
-	*sealed = (struct bytes){NULL, 0};
 	writer_init(&g.w, mem_alloc(FILES_BYTES_MAX), FILES_BYTES_MAX);
-	if (ledger)
-		write_bytes(&g.w, ledger->b, sizeof(ledger->b));
-	e = data_dir ? gather(&g, config) : ERR_OK;
-	files = (struct bytes){g.w.data, g.w.size};
-	if (!e) {
-		const size_t size = files.size + ENVELOPE_EXTRA_BYTES;
-		uint8_t *room = mem_alloc(size);
+	e = gather(&g, config);
+	*files = (struct bytes){g.w.data, g.w.size};
+	if (e)
+		backup_secrets_forget(files);
+	return e;
+}
 
-		e = envelope_seal(room, files, passphrase);
-		*sealed = (struct bytes){room, size};
-	}
-	backup_secrets_forget(&files);
+enum err backup_secrets_seal(struct bytes *sealed,
+			     const struct stream_key *ledger,
+			     struct bytes files,
+			     const struct passphrase *passphrase)
+{
+	const size_t size = (ledger ? sizeof(ledger->b) : 0) + files.size;
+	uint8_t *out = mem_alloc(size + ENVELOPE_EXTRA_BYTES);
+	struct bytes clear;
+	struct writer w;
+	enum err e;
+
+	writer_init(&w, mem_alloc(size + 1), size);
+	if (ledger)
+		write_bytes(&w, ledger->b, sizeof(ledger->b));
+	if (files.size > 0)
+		write_bytes(&w, files.data, files.size);
+	clear = (struct bytes){w.data, w.size};
+	e = envelope_seal(out, clear, passphrase);
+	*sealed = (struct bytes){out, size + ENVELOPE_EXTRA_BYTES};
+	backup_secrets_forget(&clear);
 	return e;
 }
 

@@ -12,18 +12,22 @@
 #define BACKUP_REMINDERS   BACKUP_MAIL "/reminders"
 #define BACKUP_SITE_FILES  "site-files"
 
-/* Encrypt the keys and the file at path `config`, which need not exist. The
- * caller frees sealed->data. Errors: those of keystore_info, ERR_TOO_LARGE,
- * ERR_NO_MEMORY. A mail or site file that does not fit or is unreadable must
+/* Read the keys and the file at path `config`, which need not exist. Release
+ * `files` with backup_secrets_forget(). Errors: those of keystore_info,
+ * ERR_TOO_LARGE. A mail or site file that does not fit or is unreadable must
  * not prevent a backup of the keys, so it is only reported in `omitted`.
- * `ledger` is the key of an encrypted backup, or NULL. If `data_dir` is NULL,
- * only that key is encrypted. */
+ *
+ * Do not hold the directory's lock: its holder keeps root's right to read, and
+ * would follow the service's links to root's files. */
+enum err backup_secrets_gather(struct bytes *files, const char *data_dir,
+			       const char *config, struct err_text *omitted,
+			       struct err_text *text) MUST_USE;
+/* Encrypt such files, which may be none. `ledger` is the key of an encrypted
+ * backup, or NULL. The caller frees sealed->data. Errors: ERR_NO_MEMORY. */
 enum err backup_secrets_seal(struct bytes *sealed,
 			     const struct stream_key *ledger,
-			     const char *data_dir, const char *config,
-			     const struct passphrase *passphrase,
-			     struct err_text *omitted,
-			     struct err_text *text) MUST_USE;
+			     struct bytes files,
+			     const struct passphrase *passphrase) MUST_USE;
 
 /* Decrypt the secrets into records for backup_record_read. Each record has a
  * path relative to the data directory and the file's contents. Errors:

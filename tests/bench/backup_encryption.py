@@ -1,10 +1,10 @@
 #!/usr/bin/python3
 """The CPU time and peak memory of encrypted backups, compared with unencrypted backups.
 
-Usage: backup_encryption.py BUILD [MEGABYTES]
+Usage: backup_encryption.py BUILD
 
-A stopped node gets a log of that size (default: 300), and is backed up as a public and as a
-private node. A log needs no replay, so this is the worst case for encryption."""
+A stopped node with 4,000 ballots is backed up as a public and as a private node. The runs are
+repeated with a log of 200 MB, which needs no replay and so shows the cost per byte."""
 
 import os
 import pathlib
@@ -14,7 +14,7 @@ import subprocess
 import sys
 import tempfile
 
-ROUNDS = 5
+ROUNDS = 3
 
 
 def measure(*words: object) -> tuple[float, int]:
@@ -27,15 +27,8 @@ def measure(*words: object) -> tuple[float, int]:
     return usage.ru_utime + usage.ru_stime, usage.ru_maxrss // 1000
 
 
-def main(build: str, megabytes: int, home: pathlib.Path) -> None:
-    gov, node, file = f"{build}/bcai-gov", home / "net/node0", home / "backup"
-    try:
-        measure(gov, "testnet", "up", "--dir", home / "net", "--validators", 1)
-        measure(gov, "--data-dir", node, "wait", "height", 1)
-    finally:
-        measure(gov, "testnet", "down", "--dir", home / "net")
-    with (node / "anchors.log").open("wb") as log:
-        log.truncate(megabytes * 1_000_000)
+def compare(gov: str, home: pathlib.Path) -> None:
+    node, file = home / "net/node0", home / "backup"
     settings = (node / "config.yaml").read_text()
     commands = {"backup create": ("--data-dir", node, "backup", "create", file),
                 "backup verify": ("--data-dir", node, "backup", "verify", file),
@@ -50,10 +43,23 @@ def main(build: str, megabytes: int, home: pathlib.Path) -> None:
     for name in commands:
         plain, encrypted = (statistics.median(seconds for seconds, _ in results[name, access])
                             for access in ("public", "members"))
-        print(f"{name}: {plain:.2f} s, encrypted {encrypted:.2f} s ({encrypted / plain - 1:+.0%}), "
+        print(f"{name}: {plain:.3f} s, encrypted {encrypted:.3f} s ({encrypted / plain - 1:+.0%}), "
               f"at most {max(peak for _, peak in results[name, 'members'])} MB")
+    (node / "config.yaml").write_text(settings)
+
+
+def main(gov: str, home: pathlib.Path) -> None:
+    try:
+        measure(gov, "load", "--dir", home / "net", "--validators", 1, "--rate", 1000, "--seconds", 4)
+    finally:
+        measure(gov, "testnet", "down", "--dir", home / "net")
+    for megabytes in (0, 200):
+        with (home / "net/node0/anchors.log").open("wb") as log:
+            log.truncate(megabytes * 1_000_000)
+        print(f"with a log of {megabytes} MB:")
+        compare(gov, home)
 
 
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as directory:
-        main(sys.argv[1], int(sys.argv[2]) if sys.argv[2:] else 300, pathlib.Path(directory))
+        main(f"{sys.argv[1]}/bcai-gov", pathlib.Path(directory))

@@ -1,5 +1,7 @@
 """Data directories and receipts that earlier versions wrote."""
 
+import json
+
 import pytest
 
 from lib import columns, invariants
@@ -95,3 +97,15 @@ def test_receipts_verify(context, record):
     for receipt in sorted(receipts):
         CommandLine(context.build).cli("receipt", "verify", str(receipt),
                                        "--genesis", str(genesis), expect=0)
+
+
+@pytest.mark.parametrize("record", records_with("private"))
+@pytest.mark.parametrize("secret", ["passphrase", "recovery_code"])
+def test_encrypted_backup_restores(context, record, secret):
+    folder = RECORDS / record / "private"
+    expected = json.loads((folder / "expected.json").read_text())
+    made = CommandLine(context.build).cli(
+        "--data-dir", f"{context.folder}/new", "restore", str(folder / "node.backup"),
+        environment={"BCAI_GOV_PASSPHRASE": expected[secret]}, expect=0).data
+    assert made["state_root"] == expected["state_root"]
+    assert (made["node_id"] == made["made_by"]) == (secret == "passphrase")

@@ -154,11 +154,12 @@ static enum err put(void *output, struct bytes data, struct err_text *text)
 static void put_keys(struct backup_output *output, const struct host *h)
 {
 	struct err_text omitted = {""};
-	struct bytes sealed;
+	struct bytes files, sealed;
 
-	MUST(backup_secrets_seal(&sealed, NULL, h->name,
-				 host_path(h, "config.yaml"),
-				 backup_passphrase(), &omitted, NULL));
+	MUST(backup_secrets_gather(&files, h->name, host_path(h, "config.yaml"),
+				   &omitted, NULL));
+	MUST(backup_secrets_seal(&sealed, NULL, files, backup_passphrase()));
+	backup_secrets_forget(&files);
 	MUST(backup_put_frame(put, output, BACKUP_SECRETS, sealed, NULL));
 	free((void *)sealed.data);
 }

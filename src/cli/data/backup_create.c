@@ -38,7 +38,7 @@ struct creating {
 	struct progress progress;
 	struct passphrase *passphrase; /* may be NULL */
 	bool has_keys, is_encrypted;
-	struct bytes secrets;
+	struct bytes files, secrets; /* before and after their encryption */
 	struct backup_cipher cipher;
 	unsigned other_recipients;
 	struct err_text omitted;   /* files that the secrets lack */
@@ -77,6 +77,7 @@ static enum err drop_keys(struct creating *c, enum err e,
 		cli_note(c->cli, "warning: the backup omits the keys: %s",
 			 why->text[0] ? why->text : error_info(e)->sentence);
 	c->has_keys = false;
+	backup_secrets_forget(&c->files);
 	return ERR_OK;
 }
 
@@ -119,6 +120,20 @@ static enum err find_passphrase(struct creating *c, bool may_ask,
 	return may_ask ? enter_passphrase(c, text) : ERR_OK;
 }
 
+static enum err gather(struct creating *c, struct err_text *text)
+{
+	const char *dir = c->cli->data_dir,
+		   *config = cli_option(c->cli, "config");
+	char usual[FILE_PATH_BYTES];
+	enum err e = file_path(usual, dir, BACKUP_CONFIG_NAME);
+
+	if (!e)
+		e = backup_secrets_gather(&c->files, dir,
+					  config ? config : usual, &c->omitted,
+					  text);
+	return e ? drop_keys(c, e, text) : ERR_OK;
+}
+
 /* Runs before the node is asked for its data, because it may wait for the
  * user. */
 static enum err plan_keys(struct creating *c, struct err_text *text)
@@ -144,24 +159,9 @@ static enum err plan_keys(struct creating *c, struct err_text *text)
 	const enum err e = find_passphrase(c, may_ask, text);
 
 	c->has_keys = c->has_keys && c->passphrase;
-	return e || !unreadable ? e : drop_keys(c, unreadable, &why);
-}
-
-static enum err seal(struct creating *c, struct err_text *text)
-{
-	const char *config = cli_option(c->cli, "config");
-	char usual[FILE_PATH_BYTES];
-	const enum err e =
-		file_path(usual, c->cli->data_dir, BACKUP_CONFIG_NAME);
-
-	free((void *)c->secrets.data);
-	c->secrets = (struct bytes){NULL, 0};
-	return e ? e
-		 : backup_secrets_seal(&c->secrets,
-				       c->is_encrypted ? &c->cipher.key : NULL,
-				       c->has_keys ? c->cli->data_dir : NULL,
-				       config ? config : usual, c->passphrase,
-				       &c->omitted, text);
+	if (e || !c->has_keys)
+		return e;
+	return unreadable ? drop_keys(c, unreadable, &why) : gather(c, text);
 }
 
 static enum err seal_secrets(struct creating *c,
@@ -171,21 +171,25 @@ static enum err seal_secrets(struct creating *c,
 	enum err e = ERR_OK;
 
 	if (c->has_keys && !public_key_equal(&c->key.public_key, &about->node))
-		e = err_set(text, ERR_USAGE,
-			    "the keys in %.150s do not belong to the running "
-			    "node; specify its data directory with --data-dir",
-			    c->cli->data_dir);
-	else if (c->has_keys)
-		e = seal(c, text);
-	/* A lack of memory would prevent the second attempt too. */
-	if (e == ERR_NO_MEMORY)
-		passphrase_free(&c->passphrase);
-	if (e)
-		e = drop_keys(c, e, text);
-	if (e || c->has_keys)
+		e = drop_keys(c,
+			      err_set(text, ERR_USAGE,
+				      "the keys in %.150s do not belong to the "
+				      "running node; specify its data "
+				      "directory with --data-dir",
+				      c->cli->data_dir),
+			      text);
+	if (e || !c->passphrase || !(c->has_keys || c->is_encrypted))
 		return e;
+	e = backup_secrets_seal(&c->secrets,
+				c->is_encrypted ? &c->cipher.key : NULL,
+				c->files, c->passphrase);
+	if (!e)
+		return ERR_OK;
+	passphrase_free(&c->passphrase);
 	c->secrets.size = 0;
-	return c->is_encrypted && c->passphrase ? seal(c, text) : ERR_OK;
+	return drop_keys(
+		c, err_set(text, e, "a passphrase needs 256 MiB of memory"),
+		text);
 }
 
 static void note_omitted_mail(const struct creating *c)
@@ -438,6 +442,7 @@ static enum err create(struct creating *c, const char *path,
 		note_omitted_mail(c);
 	backup_output_fini(&c->output);
 	passphrase_free(&c->passphrase);
+	backup_secrets_forget(&c->files);
 	secret_wipe(&c->cipher.key, sizeof(c->cipher.key));
 	free((void *)c->secrets.data);
 	free((void *)c->given.config.data);

@@ -120,7 +120,7 @@ def test_failed_restore_keeps_the_network(context: Context) -> None:
     restore = ("setup", DOMAIN, "--restore", str(backup), "--yes")
     genesis = (other.folder / "genesis.json").read_bytes()
     refuses(other, [((*restore, *passphrase), CHECK_FAILED, "already has another network"),
-                    (("setup", DOMAIN, "--successor-of", str(backup), "--yes"), CHECK_FAILED,
+                    (("setup", DOMAIN, "--successor-of", str(backup), "--yes", *passphrase), CHECK_FAILED,
                      "neither this backup's network nor its successor")])
     error = other(*restore, "--passphrase-file", other.folder / "backup.pass", expect=None)
     assert "does not open this backup" in error.data["error"]["message"]

@@ -213,31 +213,27 @@ static void a_failed_write_leaves_no_file(void **state)
 
 static void unreadable_mail_files_are_reported_and_left_out(void **state)
 {
-	struct passphrase *passphrase;
 	struct err_text omitted = {""};
-	struct bytes sealed;
+	struct bytes files;
 
 	(void)state;
-	make_file("passphrase", "a long enough passphrase\n");
-	OK(passphrase_from_file(&passphrase, in_dir("passphrase"), NULL));
 	make_dir("keys");
 	make_dir(BACKUP_MAIL);
 	make_file(BACKUP_MAIL "/password", "secret");
 	make_loop(BACKUP_MAIL "/link");
 	make_loop(BACKUP_REMINDERS);
-	OK(backup_secrets_seal(&sealed, NULL, dir, in_dir(BACKUP_CONFIG_NAME),
-			       passphrase, &omitted, NULL));
+	OK(backup_secrets_gather(&files, dir, in_dir(BACKUP_CONFIG_NAME),
+				 &omitted, NULL));
 	assert_string_equal(omitted.text, BACKUP_REMINDERS " and 1 more");
-	backup_secrets_forget(&sealed);
+	backup_secrets_forget(&files);
 
 	make_file("keys/node.key", "damaged");
-	assert_int_not_equal(backup_secrets_seal(&sealed, NULL, dir,
-						 in_dir(BACKUP_CONFIG_NAME),
-						 passphrase, &omitted, &text),
+	assert_int_not_equal(backup_secrets_gather(&files, dir,
+						   in_dir(BACKUP_CONFIG_NAME),
+						   &omitted, &text),
 			     ERR_OK);
 	expect_message("keys/node.key");
-	assert_null(sealed.data);
-	passphrase_free(&passphrase);
+	assert_null(files.data);
 }
 
 /* ---- Reading ---- */
