@@ -385,6 +385,8 @@ static enum err open_pools(struct node *n, struct err_text *text)
 	struct txpool_config tx = {
 		.genesis = n->genesis_hash,
 		.bytes_max = n->config->pool_bytes,
+		.interval_ms = ledger_params(n->ledger)
+				       ->value[NETWORK_CONSENSUS_INTERVAL_MS],
 		.account_rate = n->config->account_rate,
 		.source_rate = n->config->connection_rate,
 		.context = n,

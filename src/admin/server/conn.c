@@ -13,9 +13,13 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-/* Time for the requests of a connection that is not an operator's, in one
- * iteration of the event loop. */
+/* Time for the requests of a connection that is not an operator's, or that has
+ * received `busy`, in one iteration of the event loop. */
 #define SLICE_US 1500u
+/* Connections that receive `busy` share one in so many parts of the loop's
+ * time. Otherwise clients that retry immediately would starve consensus. */
+#define BUSY_TIME_PARTS	  10u
+#define BUSY_SPENT_MAX_US 100000u
 
 void conn_touch(struct admin_conn *c)
 {
@@ -179,6 +183,39 @@ static void report_taken(struct admin_conn *c, unsigned lines)
 	conn_write(c, line, strlen(line));
 }
 
+static void begin_rest(struct admin_conn *c, uint64_t slice_began_us)
+{
+	struct admin_server *s = c->server;
+	const uint64_t now_us = clock_mono_us();
+	const uint64_t spent_us = now_us - slice_began_us;
+
+	if (s->rest_until_us < slice_began_us)
+		s->rest_until_us = slice_began_us;
+	/* A suspended process must not rest for a multiple of that time. */
+	s->rest_until_us +=
+		BUSY_TIME_PARTS *
+		(spent_us < BUSY_SPENT_MAX_US ? spent_us : BUSY_SPENT_MAX_US);
+	c->rest_until_us = s->rest_until_us;
+	c->got_busy = false;
+}
+
+/* Returns true if the connection rests; its timer then ends the rest. */
+static bool continue_rest(struct admin_conn *c)
+{
+	struct ev_loop *loop = c->server->loop;
+	const uint64_t now_us = c->rest_until_us ? clock_mono_us() : 0;
+
+	if (now_us >= c->rest_until_us) {
+		c->rest_until_us = 0;
+		return false;
+	}
+	ev_io_stop(loop, &c->read_io);
+	ev_timer_stop(loop, &c->timer);
+	ev_timer_set(&c->timer, (double)(c->rest_until_us - now_us) / 1e6, 0.);
+	ev_timer_start(loop, &c->timer);
+	return true;
+}
+
 /* Answer the lines that are whole. Returns false when more of them are left
  * for the next turn, so that one client cannot hold the loop. */
 static bool take_lines(struct admin_conn *c)
@@ -206,10 +243,12 @@ static bool take_lines(struct admin_conn *c)
 		start += size + 1;
 		c->in_scanned = start;
 		lines++;
-		if ((c->is_public || c->role != RPC_OPERATE) &&
+		if ((c->is_public || c->role != RPC_OPERATE || c->got_busy) &&
 		    clock_mono_us() >= until_us)
 			break;
 	}
+	if (c->got_busy)
+		begin_rest(c, until_us - SLICE_US);
 	if (c->is_public && lines > 0)
 		report_taken(c, lines);
 	if (start > 0) {
@@ -234,7 +273,10 @@ static void refuse_line(struct admin_conn *c, enum err code, const char *text)
 /* What is in the buffer, then what follows from it. */
 static void digest(struct admin_conn *c)
 {
-	bool all = take_lines(c);
+	if (continue_rest(c))
+		return;
+
+	const bool all = take_lines(c);
 
 	if (c->dead || c->closing)
 		return;

@@ -68,6 +68,8 @@ struct admin_conn {
 	uint32_t pending; /* submissions; head of their list */
 	uint32_t pending_count;
 	struct bucket submitted;
+	bool got_busy; /* a submission was refused since its last slice */
+	uint64_t rest_until_us; /* its requests wait until then; or 0 */
 	struct subscription *subscriptions;
 	uint32_t subscription_count;
 	bool dirty;   /* in the server's list to flush */
@@ -140,9 +142,10 @@ struct admin_server {
 	uint32_t connections_max;
 	size_t output_bytes;
 	struct admin_conn *conns, *dirty;
-	ev_prepare prepare; /* writes what the turn produced */
-	ev_timer sweep;	    /* submissions that wait too long */
-	ev_timer replay;    /* subscriptions that catch up */
+	uint64_t rest_until_us; /* the latest of the connections' */
+	ev_prepare prepare;	/* writes what the turn produced */
+	ev_timer sweep;		/* submissions that wait too long */
+	ev_timer replay;	/* subscriptions that catch up */
 	struct older_calls older;
 	struct paused_call *paused;
 	uint32_t paused_count;

@@ -219,6 +219,9 @@ void admin_submit_done(struct admin_server *server, uint64_t ticket,
 	if (!take_waiting(server, ticket, &done))
 		return;
 	refused = server_judge_unknown(server, result->refused, &text);
+	/* The listener limits each of its clients instead. */
+	if (refused == ERR_BUSY && !done.conn->is_public)
+		done.conn->got_busy = true;
 	if (refused && refused == result->refused)
 		rpc_refuse(done.conn, &done.id, result, result->hint);
 	else if (refused)

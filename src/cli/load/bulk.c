@@ -19,7 +19,12 @@
 #define SUBMIT_TIMEOUT_MS 120000u
 #define RETRY_MS	  100u
 #define TRIES_MAX	  300u
-#define REDIAL_MS	  250u
+/* A node refuses what waits in its connection after an overload has begun, so
+ * little should wait there. The default --in-flight fits into this size. */
+#define UNSENT_BYTES_MAX ((size_t)512 * 1024)
+/* After `busy`, so many more items than the nodes have accepted are sent. */
+#define PROBE_ITEMS 256u
+#define REDIAL_MS   250u
 /* With no node left, as after a restart of all. */
 #define ALONE_MS 10000u
 
@@ -122,11 +127,12 @@ struct sender {
 	const char *sockets[NETWORK_NODES_MAX];
 	uint32_t client_count, open_count;
 	uint64_t redial_us, lost_us; /* when to dial, and when the last went */
-	uint64_t paused_us;	     /* the end of a pause after `busy` */
+	uint64_t paused_us;	     /* the end of a pause after `busy`, or 0 */
 	uint64_t final_us;	     /* the last finalisation, or 0 */
 	uint32_t next;		     /* first item never sent */
-	uint32_t flying;	     /* sent and unanswered */
-	struct retry *retries;	     /* a ring, in order of time */
+	uint32_t window;       /* the limit of `flying`; lowered by `busy` */
+	uint32_t flying;       /* sent and unanswered */
+	struct retry *retries; /* a ring, in order of time */
 	uint32_t retry_head, retry_count, retry_room;
 };
 
@@ -167,6 +173,42 @@ static void send_item(struct sender *s, uint32_t index)
 	s->flying++;
 }
 
+static int by_item(const void *a, const void *b)
+{
+	const uint32_t x = ((const struct retry *)a)->item;
+	const uint32_t y = ((const struct retry *)b)->item;
+
+	return (x > y) - (x < y);
+}
+
+/* Repeat the refused items in their original order, because an account's later
+ * ballot would invalidate its earlier ballot. */
+static void end_pause(struct sender *s)
+{
+	struct retry *sorted = mem_alloc(s->retry_room * sizeof(*sorted));
+
+	for (uint32_t i = 0; i < s->retry_count; i++)
+		sorted[i].item =
+			s->retries[(s->retry_head + i) % s->retry_room].item;
+	qsort(sorted, s->retry_count, sizeof(*sorted), by_item);
+	free(s->retries);
+	s->retries = sorted;
+	s->retry_head = 0;
+	s->paused_us = 0;
+	if (s->window > s->flying + PROBE_ITEMS)
+		s->window = s->flying + PROBE_ITEMS;
+}
+
+static bool may_send(const struct sender *s)
+{
+	for (uint32_t i = 0; i < s->client_count; i++) {
+		if (s->clients[i] &&
+		    admin_client_unsent(s->clients[i]) > UNSENT_BYTES_MAX)
+			return false;
+	}
+	return s->flying < s->window;
+}
+
 /* Send what is due; returns how long until the next is, in microseconds. */
 static uint64_t send_due(struct sender *s, uint64_t now)
 {
@@ -177,7 +219,9 @@ static uint64_t send_due(struct sender *s, uint64_t now)
 		return REDIAL_MS * 1000;
 	if (now < s->paused_us)
 		return s->paused_us - now;
-	while (s->retry_count > 0 && s->flying < run->in_flight) {
+	if (s->paused_us)
+		end_pause(s);
+	while (s->retry_count > 0 && may_send(s)) {
 		struct retry *r = &s->retries[s->retry_head];
 
 		if (r->at_us > now) {
@@ -188,7 +232,7 @@ static uint64_t send_due(struct sender *s, uint64_t now)
 		s->retry_count--;
 		send_item(s, r->item);
 	}
-	while (s->next < s->bulk->count && s->flying < run->in_flight) {
+	while (s->next < s->bulk->count && may_send(s)) {
 		struct bulk_item *item = &s->bulk->items[s->next];
 
 		item->due_us = now;
@@ -258,6 +302,7 @@ static void finish(struct sender *s, struct bulk_item *item, uint64_t now,
 	if (state == BULK_FINAL) {
 		s->run->final++;
 		s->final_us = now;
+		s->window += s->window < s->run->in_flight;
 	} else if (item->may_be_held) {
 		item->state = BULK_UNKNOWN;
 		item->code = ERR_TIMEOUT;
@@ -501,6 +546,7 @@ enum err bulk_send(struct bulk *b, struct bulk_run *run, struct err_text *text)
 	run->final = run->refused = run->unknown = run->lost = 0;
 	s->bulk = b;
 	s->run = run;
+	s->window = run->in_flight;
 	s->retry_room = b->count + 1;
 	s->retries = mem_alloc(s->retry_room * sizeof(*s->retries));
 	e = connect_all(s, text);

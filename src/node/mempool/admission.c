@@ -86,6 +86,23 @@ static enum txpool_limit limit_of(void *context, const struct tx *tx)
 	return TXPOOL_ALLOWANCE;
 }
 
+/* An observer spreads an account's transactions over the validators, so they
+ * have no order to keep. */
+static bool skips_nonce(void *context, uint64_t ticket, const struct tx *tx)
+{
+	const struct node *n = context;
+	uint32_t account = 0;
+
+	if (forward_is_ticket(ticket) || tx->nonce == 0 ||
+	    !governance_find_account(ledger_governance(n->ledger), &account,
+				     tx_payer(tx)))
+		return false;
+
+	const struct nonce_window used = ledger_nonces(n->ledger, account);
+
+	return nonce_check(&used, tx->nonce - 1) == ERR_OK;
+}
+
 static uint64_t budget_left(void *context, const struct public_key *account)
 {
 	const struct node *n = context;
@@ -120,6 +137,7 @@ static uint64_t durable_height(void *context)
 const struct txpool_rules ADMISSION_RULES = {
 	.admit = admit,
 	.is_from_validator = is_from_validator,
+	.skips_nonce = skips_nonce,
 	.limit_of = limit_of,
 	.budget_left = budget_left,
 	.height_to_await = height_to_await,

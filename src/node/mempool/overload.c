@@ -2,10 +2,24 @@
 
 #include "base/clock.h"
 
+/* A healthy network can need so many block intervals for a transaction. */
+#define INTERVALS 3U
+
+static uint64_t window_ms(const struct overload *o)
+{
+	return OVERLOAD_WINDOW_MS + INTERVALS * o->interval_ms;
+}
+
+static uint64_t step_of(const struct overload *o, uint64_t time_ms)
+{
+	return time_ms / (window_ms(o) / OVERLOAD_STEPS + 1);
+}
+
 void overload_note_finalised(struct overload *o, size_t bytes, uint64_t now_ms)
 {
-	const uint64_t number = now_ms / OVERLOAD_STEP_MS;
-	struct overload_step *step = &o->finalised[number % OVERLOAD_STEPS];
+	const uint64_t number = step_of(o, now_ms);
+	struct overload_step *step =
+		&o->finalised[number % (OVERLOAD_STEPS + 1)];
 
 	if (step->number != number)
 		*step = (struct overload_step){.number = number};
@@ -16,15 +30,14 @@ void overload_note_finalised(struct overload *o, size_t bytes, uint64_t now_ms)
 static uint64_t capacity_of(const struct overload *o, uint64_t span_ms,
 			    uint64_t now_ms)
 {
-	const uint64_t first =
-		clock_span_ms(span_ms, now_ms) / OVERLOAD_STEP_MS;
+	const uint64_t first = step_of(o, clock_span_ms(span_ms, now_ms));
 	uint64_t bytes = 0;
 
-	for (size_t i = 0; i < OVERLOAD_STEPS; i++) {
+	for (size_t i = 0; i <= OVERLOAD_STEPS; i++) {
 		if (o->finalised[i].number >= first)
 			bytes += o->finalised[i].bytes;
 	}
-	bytes = bytes * OVERLOAD_WINDOW_MS / span_ms;
+	bytes = bytes * window_ms(o) / span_ms;
 	return bytes > OVERLOAD_FLOOR_BYTES ? bytes : OVERLOAD_FLOOR_BYTES;
 }
 
@@ -32,7 +45,8 @@ bool overload_admits(struct overload *o, const struct backlog_size *backlog,
 		     bool is_first, uint64_t now_ms)
 {
 	const uint64_t waited_ms = clock_span_ms(backlog->oldest_ms, now_ms);
-	const bool has_waited = waited_ms >= OVERLOAD_GRACE_MS;
+	const bool has_waited =
+		waited_ms >= OVERLOAD_GRACE_MS + INTERVALS * o->interval_ms;
 
 	/* An overload outlasts its backlog. Otherwise a block that empties the
 	 * mempool would admit all waiting clients together. */
@@ -42,15 +56,15 @@ bool overload_admits(struct overload *o, const struct backlog_size *backlog,
 		return true;
 
 	/* The node may have been idle before the oldest transaction arrived. */
-	const uint64_t span_ms = has_waited && waited_ms < OVERLOAD_WINDOW_MS
+	const uint64_t span_ms = has_waited && waited_ms < window_ms(o)
 					 ? waited_ms
-					 : OVERLOAD_WINDOW_MS;
+					 : window_ms(o);
 	const uint64_t capacity = capacity_of(o, span_ms, now_ms);
 
 	if (backlog->bytes < capacity)
 		return true;
 	o->is_active = true;
-	o->until_ms = now_ms + OVERLOAD_WINDOW_MS;
+	o->until_ms = now_ms + window_ms(o);
 	return is_first && (backlog->first_bytes < OVERLOAD_RESERVE_BYTES ||
 			    backlog->first_bytes < capacity);
 }

@@ -5,7 +5,7 @@
  * during the last OVERLOAD_WINDOW_MS, so a backlog of that size drains in about
  * that time, whether links, CPU or disks limit it. An idle node has finalised
  * nothing, so the capacity applies only after a transaction has waited for
- * OVERLOAD_GRACE_MS.
+ * OVERLOAD_GRACE_MS. Both times are extended by a few block intervals.
  *
  * Node policy, in memory only. It reads no clock: the caller passes the
  * monotonic time. SPEC costs 2.5. */
@@ -18,21 +18,22 @@
 
 #define OVERLOAD_WINDOW_MS 8000U
 #define OVERLOAD_GRACE_MS  3000U
-#define OVERLOAD_STEP_MS   500U
-#define OVERLOAD_STEPS	   (OVERLOAD_WINDOW_MS / OVERLOAD_STEP_MS + 1)
+/* The window is measured in so many steps. */
+#define OVERLOAD_STEPS 16U
 /* The lowest capacity. */
 #define OVERLOAD_FLOOR_BYTES ((size_t)64 * 1024)
 /* The lowest capacity for accounts that had nothing pending. */
 #define OVERLOAD_RESERVE_BYTES ((size_t)128 * 1024)
 
 struct overload_step {
-	uint64_t number; /* the time divided by OVERLOAD_STEP_MS */
+	uint64_t number; /* the time divided by the length of a step */
 	size_t bytes;
 };
 
 /* Zeroed, it is the state of an idle node. */
 struct overload {
-	struct overload_step finalised[OVERLOAD_STEPS];
+	uint64_t interval_ms; /* the minimum time between two blocks */
+	struct overload_step finalised[OVERLOAD_STEPS + 1];
 	uint64_t until_ms; /* the end of the overload, unless it is prolonged */
 	bool is_active;	   /* at the last call of overload_admits() */
 };

@@ -15,7 +15,8 @@ struct quota_account {
 	struct public_key key;
 	struct bucket bucket;
 	uint32_t pooled;
-	uint64_t idle_ms; /* since when nothing is pooled */
+	uint64_t highest_nonce; /* since something is pooled */
+	uint64_t idle_ms;	/* since when nothing is pooled */
 	struct quota_account *prev, *next;
 	UT_hash_handle hh;
 };
@@ -102,6 +103,7 @@ void quota_end(struct quotas *q, const struct public_key *account,
 	if (--a->pooled > 0)
 		return;
 	a->idle_ms = now_ms;
+	a->highest_nonce = 0;
 	DL_APPEND(q->idle, a);
 }
 
@@ -110,6 +112,24 @@ uint32_t quota_pooled(const struct quotas *q, const struct public_key *account)
 	const struct quota_account *a = find(q, account);
 
 	return a ? a->pooled : 0;
+}
+
+void quota_note_nonce(struct quotas *q, const struct public_key *account,
+		      uint64_t nonce)
+{
+	struct quota_account *a = find(q, account);
+
+	assert(a && a->pooled > 0);
+	if (nonce > a->highest_nonce)
+		a->highest_nonce = nonce;
+}
+
+bool quota_has_reached(const struct quotas *q, const struct public_key *account,
+		       uint64_t nonce)
+{
+	const struct quota_account *a = find(q, account);
+
+	return a && a->pooled > 0 && a->highest_nonce >= nonce;
 }
 
 void quotas_sweep(struct quotas *q, uint64_t now_ms)

@@ -38,6 +38,12 @@ void quota_end(struct quotas *q, const struct public_key *account,
 	       uint32_t cost, uint64_t now_ms, bool counts);
 /* The number of the account's transactions that were taken and not ended. */
 uint32_t quota_pooled(const struct quotas *q, const struct public_key *account);
+/* Record the nonce of a transaction that was just taken. */
+void quota_note_nonce(struct quotas *q, const struct public_key *account,
+		      uint64_t nonce);
+/* Whether the account's pending transactions go up to at least this nonce. */
+bool quota_has_reached(const struct quotas *q, const struct public_key *account,
+		       uint64_t nonce);
 /* Forget who is idle; once a second. */
 void quotas_sweep(struct quotas *q, uint64_t now_ms);
 size_t quotas_count(const struct quotas *q);

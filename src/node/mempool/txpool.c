@@ -152,6 +152,7 @@ struct txpool *txpool_new(const struct txpool_config *config)
 	struct txpool *pool = mem_alloc(sizeof(*pool));
 
 	pool->config = *config;
+	pool->overload.interval_ms = config->interval_ms;
 	arena_init(&pool->arena, CODEC_TX_ARENA_BYTES);
 	quotas_init(&pool->quotas, config->account_rate);
 	return pool;
@@ -777,6 +778,7 @@ static struct pooled *add(struct txpool *pool, const struct tx *tx,
 	p->tx.body = (struct bytes){NULL, 0};
 	p->came_ms = p->since_ms = clock_mono_ms();
 	p->slot = slot_of(tx);
+	quota_note_nonce(&pool->quotas, &p->slot.account, tx->nonce);
 	expiry_add(pool, p);
 	HASH_ADD(hh, pool->by_id, tx.id, sizeof(p->tx.id), p);
 	pool->bytes += cost_of(p);
@@ -827,6 +829,27 @@ static enum err admit_load(struct txpool *pool, const struct tx *tx,
 		       "%zu transactions are waiting, so another could not be "
 		       "finalised in time",
 		       txpool_count(pool));
+}
+
+/* A client that pipelines has sent further transactions before it reads `busy`.
+ * If a later ballot overtook the refused ballot, the latter would become
+ * invalid, and its unused nonce would stall the rest. */
+static enum err admit_in_order(const struct txpool *pool, const struct tx *tx,
+			       uint64_t ticket, struct txpool_outcome *refusal,
+			       struct err_text *text)
+{
+	const struct slot slot = slot_of(tx);
+
+	if (!pool->overload.is_active ||
+	    !pool->config.rules->skips_nonce(pool->config.context, ticket,
+					     tx) ||
+	    quota_has_reached(&pool->quotas, &slot.account, tx->nonce - 1))
+		return ERR_OK;
+	refusal->retry_after_ms = SHED_RETRY_MS;
+	return err_set(text, ERR_BUSY,
+		       "an overloaded node accepts nonces only in order; send "
+		       "nonce %llu first, or use the lowest free nonce",
+		       (unsigned long long)(tx->nonce - 1));
 }
 
 static void keep(struct txpool *pool, const struct tx *tx, enum rank rank,
@@ -898,6 +921,8 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 
 	if (e == ERR_OK)
 		e = admit_load(pool, &tx, rank, ticket, &refusal, &text);
+	if (e == ERR_OK && source && rank != RANK_VALIDATOR)
+		e = admit_in_order(pool, &tx, ticket, &refusal, &text);
 	if (e == ERR_OK)
 		e = admit_rates(pool, &tx, source, &refusal, &text);
 	if (e != ERR_OK) {

@@ -82,6 +82,10 @@ struct txpool_rules {
 	/* Whether it names this node's key or a validator's as its payer. Such
 	 * a transaction is never refused because of load. */
 	bool (*is_from_validator)(void *context, const struct tx *tx);
+	/* Whether a client of this node sent it, and the ledger has not used
+	 * the nonce before its own. */
+	bool (*skips_nonce)(void *context, uint64_t ticket,
+			    const struct tx *tx);
 	/* Called only for a transaction that `admit` has accepted. */
 	enum txpool_limit (*limit_of)(void *context, const struct tx *tx);
 	/* The unused part of the byte budget of such a transaction's signer. */
@@ -97,6 +101,7 @@ struct txpool_config {
 	struct workers *workers; /* borrowed */
 	struct hash genesis;
 	size_t bytes_max;
+	uint64_t interval_ms;  /* the minimum time between two blocks */
 	uint64_t account_rate; /* transactions a second, and at once; 0: any */
 	uint64_t source_rate;  /* the same for one connection */
 	void *context;

@@ -10,7 +10,7 @@ from lib.context import Context
 from lib.network import Rpc, wait_until
 
 ACCOUNTS, EACH = 10, 60  # more than the 64 KiB that are always admitted
-GRACE_S = 3
+GRACE_S = 3.1
 
 
 def test_overload(context: Context) -> None:

@@ -597,6 +597,24 @@ static void both_paths_of_submission_answer_alike(void **state)
 	}
 }
 
+static void refusals_take_a_tenth_of_the_time(void **state)
+{
+	struct fake *f = *state;
+	struct admin_client *c = connect_to(f, f->path);
+	const uint64_t began_ms = clock_mono_ms();
+
+	f->busy_ms = 2;
+	for (int i = 0; i < 6; i++)
+		say(c, "{\"jsonrpc\":\"2.0\",\"id\":9,\"method\":\"tx.submit\","
+		       "\"params\":{\"tx\":\"0a0b\"}}\n");
+	while (f->ticket_count < 6)
+		ev_run(f->loop, EVRUN_ONCE);
+	for (int i = 0; i < 6; i++)
+		expect_error(f, c, ERR_BUSY);
+	assert_true(clock_mono_ms() - began_ms >= 5 * 10 * f->busy_ms);
+	admin_client_close(&c);
+}
+
 static void a_node_that_catches_up_refuses_no_vote_as_unknown(void **state)
 {
 	struct fake *f = *state;
@@ -828,6 +846,7 @@ TEST_SUITE(test_admin)
 		TEST(the_sockets_have_the_stated_permissions),
 		TEST(answers_come_out_of_order_with_their_ids),
 		TEST(both_paths_of_submission_answer_alike),
+		TEST(refusals_take_a_tenth_of_the_time),
 		TEST(a_node_that_catches_up_refuses_no_vote_as_unknown),
 		TEST(a_submission_without_an_answer_times_out),
 		TEST(the_answer_to_one_who_left_reaches_nobody_else),

@@ -97,6 +97,15 @@ static void a_burst_that_drains_in_time_is_admitted(void **state)
 	assert_int_equal(m->refused, 0);
 }
 
+static void a_long_block_interval_is_no_overload(void **state)
+{
+	struct model *m = *state;
+
+	m->overload.interval_ms = 10000;
+	run(m, (struct phase){100, 1000, 5000, 10000});
+	assert_int_equal(m->refused, 0);
+}
+
 static void a_lasting_overload_waits_about_one_window(void **state)
 {
 	struct model *m = *state;
@@ -146,6 +155,7 @@ TEST_SUITE(test_overload)
 {
 	const struct CMUnitTest tests[] = {
 		MODEL_TEST(a_burst_that_drains_in_time_is_admitted),
+		MODEL_TEST(a_long_block_interval_is_no_overload),
 		MODEL_TEST(a_lasting_overload_waits_about_one_window),
 		MODEL_TEST(a_block_that_empties_the_pool_admits_no_flood),
 		MODEL_TEST(the_limit_follows_a_recovery_and_then_ends),

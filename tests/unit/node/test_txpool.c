@@ -45,6 +45,7 @@ struct fixture {
 	bool is_slow;		   /* a lookup takes more than a slice */
 	bool syncing;
 	bool is_validator;
+	uint64_t free_nonce; /* the ledger has used all before it */
 	unsigned int answers;
 	struct txpool_outcome outcome[ANSWERS_MAX]; /* by ticket */
 	bool answered[ANSWERS_MAX];
@@ -88,9 +89,15 @@ static bool is_from_validator(void *context, const struct tx *tx)
 	return ((struct fixture *)context)->is_validator;
 }
 
-static const struct txpool_rules RULES = {admit,	   is_from_validator,
-					  limit_of,	   budget_left,
-					  height_to_await, durable_height};
+static bool skips_nonce(void *context, uint64_t ticket, const struct tx *tx)
+{
+	(void)ticket;
+	return tx->nonce > ((struct fixture *)context)->free_nonce;
+}
+
+static const struct txpool_rules RULES = {
+	admit,	     is_from_validator, skips_nonce,   limit_of,
+	budget_left, height_to_await,	durable_height};
 
 static bool find_final(void *context, uint64_t ticket, const struct hash *id,
 		       struct txpool_outcome *out)
@@ -638,6 +645,18 @@ static void an_overload_spares_validators_and_idle_accounts(void **state)
 	f->is_validator = false;
 	submit(f, last + 6, (struct want){.nonce = 2}, NULL);
 	assert_false(f->answered[last + 6]);
+
+	/* A pipeline must not overtake a transaction that was refused. */
+	struct bucket socket = {0};
+
+	submit(f, last + 7, (struct want){.nonce = 4}, &socket);
+	assert_answer(f, last + 7, ERR_BUSY);
+	submit(f, last + 8, (struct want){.nonce = 3}, &socket);
+	submit(f, last + 9, (struct want){.nonce = 4}, &socket);
+	f->free_nonce = 9;
+	submit(f, last + 10, (struct want){.nonce = 9}, &socket);
+	for (uint32_t i = 8; i <= 10; i++)
+		assert_false(f->answered[last + i]);
 }
 
 static void full_bounds_spare_validators_and_idle_accounts(void **state)

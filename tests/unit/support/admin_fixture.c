@@ -21,6 +21,11 @@ static void fake_submit(void *ctx, struct bytes raw, enum admin_wait wait,
 	f->tx_size = raw.size;
 	f->wait = wait;
 	f->tickets[f->ticket_count++ % TICKETS] = ticket;
+	if (f->busy_ms == 0)
+		return;
+	clock_sleep_ms(f->busy_ms);
+	admin_submit_done(f->server, ticket,
+			  &(struct admin_submit_result){.refused = ERR_BUSY});
 }
 
 static void fake_why_late(void *ctx, struct err_text *text)
