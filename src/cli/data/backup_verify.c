@@ -433,7 +433,7 @@ static int cmd_BACKUP_VERIFY(struct cli *cli)
 	if (!e)
 		e = check_keys(b, cli, &text);
 
-	const bool lacks_passphrase = e == ERR_NOT_PROVEN;
+	const bool lacks_passphrase = b && e == ERR_NOT_PROVEN;
 
 	if (!e || lacks_passphrase)
 		e = checked_backup_prove(b, cli,
