@@ -63,13 +63,14 @@ class Dao:
     def nonce(self, payer: str) -> int:
         return int(self.chain.rpc("eth_getTransactionCount", payer, "latest"), 16)
 
-    def run_interrupted(self, words: list[str], payer: str, transactions: int) -> Any:
-        """Let each run send only one transaction. Dry runs must price the rest, and send nothing."""
+    def run_interrupted(self, words: list[str], payer: str, transactions: int, calls: int = 0) -> Any:
+        """Let each run send only one transaction. Dry runs must price the rest, and send nothing.
+        The last run also sends the `calls` that hand over a new token."""
         planned = []
         forward = self.point.own_eth_sendRawTransaction
 
         def only_one(params: Any, head: object) -> None:
-            if self.nonce(payer) >= len(planned):
+            if len(planned) < transactions and self.nonce(payer) >= len(planned):
                 raise Refusal("own", -32000, "interrupted")
             forward(params, head)
         self.point.own_eth_sendRawTransaction = only_one
@@ -82,11 +83,9 @@ class Dao:
                 expect_in("interrupted", self.node.cli(*words, timeout=180).out)
         made = self.run(*words)
         del self.point.own_eth_sendRawTransaction
-        expect("transactions", self.nonce(payer), transactions)
+        expect("transactions", self.nonce(payer), transactions + calls)
         print("planned gas:", planned)
-        # The chain can estimate a call that hands over the token only when it is the next.
-        creations = planned[:5]
-        assert creations == sorted(set(creations), reverse=True)
+        assert planned == sorted(set(planned), reverse=True)
         assert planned[-1] == pytest.approx(int(made["gas"]), rel=0.05)
         return made
 
@@ -135,7 +134,7 @@ def start(context: Context) -> Iterator[Dao]:
 def test_amsterdam_deployment(context: Context) -> None:
     """An interrupted deployment completes, and its vault accepts a deposit."""
     with start(context) as dao:
-        dao.connect(dao.run_interrupted(dao.deploy, dao.deployer, 7)["contracts"]["gateway"])
+        dao.connect(dao.run_interrupted(dao.deploy, dao.deployer, 4, 3)["contracts"]["gateway"])
         dao.run("key", "new", "saver")
         token = dao.node.rpc("chain.status")[0]["contracts"]["token"]
         execute_as_safe(dao.chain, dao.safe, ACCOUNTS[0], token,

@@ -143,6 +143,9 @@ def test_guide_anchoring_then_funds(context: Context) -> None:
     net.deploy()
     expect_in("a vault that accepts deposits", page.section("3. Configure the other validators").run(
         operator, "chain adopt", code=CHECK_FAILED))
+    page.section("Add funds later").expect_printed(
+        "not yet anchored", page.section("4. Verify a vote").run(
+            operator, "anchor verify", code=CHECK_FAILED))
     net.adopt()
     net.check_tokens()
     assert net.chain.tokens(net.chain.vault) == STAKE * COIN

@@ -50,6 +50,7 @@ def test_only_the_signer_reads_a_removed_name(context: Context, access: str) -> 
     club = cooperative(context, settings=[f"http.access={access}"])
     web = Listener(club.node)
     ben = pass_of(club, web, "ben")
+    others = [ben, {}] if access == "public" else [ben]
     link = club.invite()["link"]
     txs = [club.members("accept", link, "--as", "eva", "--name", JOINED)["tx"],
            club.members("name", RENAMED, "--as", "eva")["tx"]]
@@ -66,9 +67,9 @@ def test_only_the_signer_reads_a_removed_name(context: Context, access: str) -> 
             assert web.get(f"/api/{method}?tx={tx}", ben).refusal == WITHHELD
             claim = {"calls": [{"method": method, "params": {"tx": tx, "public.reader": key}}]}
             reply = web.ask("POST", "/api/batch", json.dumps(claim),
-                            {**ben, "Content-Type": "application/json"})
+                            {**others[-1], "Content-Type": "application/json"})
             assert reply.data["responses"][0]["error"]["data"]["name"] == "withheld"
-    for headers in [ben, {}] if access == "public" else [ben]:
+    for headers in others:
         text = history(club, web, headers)
         assert [has(text, name) for name in (JOINED, RENAMED, KEPT)] == [False, False, True]
     assert has(history(club, web, eva), JOINED)

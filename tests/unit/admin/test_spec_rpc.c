@@ -342,6 +342,7 @@ static bool is_tested_with_processes(const char *name)
 		"raised_types[]",
 		"votes[].counted",
 		"votes[].marks[]",
+		"[].anchor_only",
 		"ballots[].election",
 		"ballots[].counted",
 		"ballots[].marks[]",

@@ -396,6 +396,7 @@ static size_t get_chains(void *ctx, struct admin_chain *out, size_t max)
 		.retired_safe = {{1}},
 		.keys_stolen = true,
 		.payer_has_code = true,
+		.vault_closed = true,
 		.vault_tokens_known = true,
 		.reconcile = "reconcile 1 -1.000000",
 		.endpoint_warning = "RPC endpoint 2 is behind",
