@@ -11,6 +11,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/core/saved_responses.h"
 #include "cli/governance/calls.h"
 #include "cli/signing/obstacle.h"
 #include "cli/signing/privacy.h"
@@ -609,6 +610,8 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 			  false);
 	else if (strcmp(state, "voting") == 0)
 		show_when("closes", json_get_number(o, "voting_end_ms"), false);
+	else if (closed_ms(o) > 0 && saved_responses_are_used())
+		printf("   closed %s", show_time(closed_ms(o)));
 	else if (closed_ms(o) > 0)
 		show_when("closed", closed_ms(o), true);
 	putchar('\n');

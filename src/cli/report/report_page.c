@@ -30,6 +30,7 @@ static const char HEAD[] =
 	"td:last-child { font: 7.5pt monospace; width: 33ch; "
 	"overflow-wrap: anywhere }\n"
 	"tr, footer { break-inside: avoid }\n"
+	"footer { break-before: avoid }\n"
 	".verdict { border: 1pt solid; padding: 6pt }\n"
 	".verdict.bad { border: 4pt double #a00; font-weight: bold }\n"
 	"footer p + p { margin-top: 18mm; border-top: 1px solid }\n"
