@@ -168,7 +168,7 @@ static enum err check_ballots(struct cli *cli, struct verification *v,
 					  tx->nonce, tx->valid_until_ms};
 
 	/* The network may have refused a ballot because of its id. */
-	if (v->facts.has_outcome && !v->facts.code &&
+	if (!(v->facts.has_outcome && v->facts.code) &&
 	    receipt_texts_check(v->proposals, cast.vote, &v->genesis, text))
 		return ERR_CHECK_FAILED;
 	if (cli_option(cli, "record"))

@@ -72,8 +72,8 @@ function idOrNothing(content, genesisHash) {
 }
 
 /**
- * Returns the enclosed text that each ballot was signed for, if any: SPEC proofs 6.17. Throws CheckFailed if an
- * accepted ballot was signed for another text. src/cli/proof/receipt_texts.c has the same rules.
+ * Returns the enclosed text that each ballot was signed for, if any: SPEC proofs 6.17. Throws CheckFailed if a
+ * ballot that was not refused was signed for another text. src/cli/proof/receipt_texts.c has the same rules.
  * @param {Proven} proven @param {Content[]} enclosed
  * @returns {(Content | undefined)[]}
  */
@@ -86,7 +86,7 @@ export function signedTexts({ payload, code, genesisHash }, enclosed) {
 	const areNamed = areValid && [ballots.length, numbers.length].includes(ids.length) &&
 		idsHash(places.map((place) => ids[place])) === ids_hash;
 	// The network may have refused a ballot because of its id. With too few texts, the hash neither proves nor refutes them.
-	if (code === 0 && ballots.length && !(areValid && (!ids_hash || areNamed || ids.length < numbers.length)))
+	if (!code && ballots.length && !(areValid && (!ids_hash || areNamed || ids.length < numbers.length)))
 		throw new CheckFailed("proposal", "the title, text or actions in the page are not those that the voter signed");
 	return ballots.map(({ id }, i) => enclosed[areNamed ? places[i] : ids.indexOf(id ?? "none")]);
 }
