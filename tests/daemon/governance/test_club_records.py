@@ -59,7 +59,7 @@ def check_synced_node(context: Context, club: Club) -> None:
 def test_five_meetings_without_a_warning(context: Context) -> None:
     """Every record is proven, on the day of its meeting and after later changes of keys."""
     club = Club(context, voters=[(name, 1, 0) for name in MEMBERS], preset="association", registrars="threshold=1 ana",
-                settings=["http.access=public"],
+                settings=["http.access=public", "strangers=allow"],
                 params=["standard.voting_min_ms=1000", "standard.voting_ms=7d", "standard.carry_cap_bp=10000",
                         "meeting.notice_ms=1h", "members.protection=1", "register.replace_delay_ms=3d", LONG_EPOCH])
     keys = {name: name for name in MEMBERS}

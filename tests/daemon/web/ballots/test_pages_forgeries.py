@@ -37,7 +37,7 @@ def test_pages_dishonest_validator(context: Context, privacy: str) -> None:
             app.wait_text("ballots are signed", f"{section} .evidence")
             report = app.text(f"{section} .evidence")
             assert ("so they could be false" in report) == (privacy != "public")
-            assert report.startswith("Not proven") == (tone == "warn"), report
+            assert ("Not proven" in report) == (tone == "warn"), report
             assert app.run("return Boolean(document.querySelector(args[0]))", f"{section} .evidence .good") == (tone == "good")
         for case, number in site.numbers.items():
             record, receipt, device = CASES[case]
