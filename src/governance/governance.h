@@ -451,14 +451,12 @@ uint32_t governance_received_count(const struct governance *g,
  * they limited it. Expired ones stand, too. */
 uint64_t governance_received_stake(const struct governance *g,
 				   uint32_t account);
-/* Up to `room` of these from *cursor on, which is 0 at first; *count is how
- * many, seldom less than there are, even none. *cursor is 0 when there are no
- * more, else it names the delegation to go on with: false when that is gone.
- */
-bool governance_received(const struct governance *g,
-			 struct governance_delegation *out, uint32_t room,
-			 uint32_t account, uint64_t *cursor,
-			 uint32_t *count) MUST_USE;
+/* Up to `room` of these from *cursor on, which is 0 at first, in the order of
+ * their principals and serials. Returns their number, which can be less than
+ * `room` before the end. *cursor is 0 when there are no more. */
+uint32_t governance_received(const struct governance *g,
+			     struct governance_delegation *out, uint32_t room,
+			     uint32_t account, uint64_t *cursor);
 /* What detectors found, 1 to count, in order; NULL for another number. Lent
  * until the next change. */
 uint32_t governance_alert_count(const struct governance *g);

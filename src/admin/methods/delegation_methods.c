@@ -58,14 +58,13 @@ json_t *received_value(const struct rpc_call *call, uint32_t account)
 	return o;
 }
 
-static enum err list_received(struct rpc_call *call, uint32_t account,
-			      uint32_t limit, uint64_t cursor)
+static void list_received(struct rpc_call *call, uint32_t account,
+			  uint32_t limit, uint64_t cursor)
 {
 	const struct governance *g = call_governance(call);
 	struct governance_delegation *list = mem_alloc(limit * sizeof(*list));
-	uint32_t count;
-	bool found =
-		governance_received(g, list, limit, account, &cursor, &count);
+	const uint32_t count =
+		governance_received(g, list, limit, account, &cursor);
 	json_t *rows = json_array();
 
 	for (uint32_t i = 0; i < count; i++)
@@ -75,10 +74,6 @@ static enum err list_received(struct rpc_call *call, uint32_t account,
 	json_put(call->result, "delegations", rows);
 	json_put(call->result, "cursor",
 		 cursor ? json_u64(cursor) : json_null());
-	return found ? ERR_OK
-		     : err_set(&call->text, ERR_RPC_PARAMS,
-			       "\"cursor\" refers to a delegation that has "
-			       "since ended; start again from the first page");
 }
 
 enum err rpc_DELEGATION_LIST_handler(struct rpc_call *call)
@@ -96,9 +91,9 @@ enum err rpc_DELEGATION_LIST_handler(struct rpc_call *call)
 	call->result = json_object();
 	if (json_is_true(json_object_get(call->params, "received"))) {
 		rows_begin();
-		e = list_received(call, account, limit, cursor);
+		list_received(call, account, limit, cursor);
 		rows_end();
-		return e;
+		return ERR_OK;
 	}
 	json_put(call->result, "delegations", delegations_value(call, account));
 	json_put(call->result, "cursor", json_null());

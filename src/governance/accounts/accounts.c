@@ -581,9 +581,11 @@ bool accounts_turn_some(struct accounts *a, uint32_t budget)
 	for (; a->turn.next < a->count && budget > 0; budget--) {
 		struct governance_account *x = &a->list[a->turn.next++];
 
-		if (x->power.reputation > 0)
+		if (x->power.reputation > 0) {
 			x->power.reputation = reputation_decayed(
 				a, x->power.reputation, a->turn.steps);
+			a->by_reputation.has_new_ties = true;
+		}
 		settle_to(a, x, (uint32_t)needed);
 		prune(a, x);
 		x->eligible = is_eligible(a, x);

@@ -28,36 +28,58 @@ static void put(struct largest *l, uint32_t at, uint32_t account)
 	l->place[account] = at;
 }
 
-/* Find the account's place, starting from the free one at `at`. */
-static void settle(struct largest *l, uint32_t at, uint32_t account)
+static struct largest_item item_of(const struct largest *l, uint32_t account)
 {
-	uint64_t value = l->value_of(l->context, account);
+	return (struct largest_item){
+		.value = l->value_of(l->context, account),
+		.tie = l->tie_of ? l->tie_of(l->context, account) : account};
+}
+
+/* The order is total, so it does not depend on when the node started. */
+static bool precedes(struct largest_item a, struct largest_item b)
+{
+	return a.value != b.value ? a.value > b.value : a.tie < b.tie;
+}
+
+static void sink(struct largest *l, uint32_t at, uint32_t account)
+{
+	const struct largest_item item = item_of(l, account);
 	uint32_t child;
 
-	while (at > 0) {
-		uint32_t parent = l->heap[(at - 1) / 2];
-
-		if (value <= l->value_of(l->context, parent))
-			break;
-		put(l, at, parent);
-		at = (at - 1) / 2;
-	}
 	while ((child = 2 * at + 1) < l->count) {
-		uint64_t most = l->value_of(l->context, l->heap[child]);
+		struct largest_item first = item_of(l, l->heap[child]);
 
 		if (child + 1 < l->count) {
-			uint64_t other =
-				l->value_of(l->context, l->heap[child + 1]);
+			const struct largest_item other =
+				item_of(l, l->heap[child + 1]);
 
-			child += other > most;
-			most = other > most ? other : most;
+			if (precedes(other, first)) {
+				first = other;
+				child++;
+			}
 		}
-		if (most <= value)
+		if (!precedes(first, item))
 			break;
 		put(l, at, l->heap[child]);
 		at = child;
 	}
 	put(l, at, account);
+}
+
+/* Find the account's place, starting from the free one at `at`. */
+static void settle(struct largest *l, uint32_t at, uint32_t account)
+{
+	const struct largest_item item = item_of(l, account);
+
+	while (at > 0) {
+		uint32_t parent = l->heap[(at - 1) / 2];
+
+		if (!precedes(item, item_of(l, parent)))
+			break;
+		put(l, at, parent);
+		at = (at - 1) / 2;
+	}
+	sink(l, at, account);
 }
 
 void largest_add(struct largest *l)
@@ -91,11 +113,10 @@ static void push(struct largest_walk *w, uint32_t at)
 	if (at >= l->count)
 		return;
 	assert(i < sizeof(w->front) / sizeof(w->front[0]));
-	item.value = l->value_of(l->context, l->heap[at]);
+	item = item_of(l, l->heap[at]);
 	item.at = at;
 	w->count++;
-	for (; i > 0 && w->front[(i - 1) / 2].value < item.value;
-	     i = (i - 1) / 2)
+	for (; i > 0 && precedes(item, w->front[(i - 1) / 2]); i = (i - 1) / 2)
 		w->front[i] = w->front[(i - 1) / 2];
 	w->front[i] = item;
 }
@@ -107,9 +128,9 @@ static uint32_t pop(struct largest_walk *w)
 
 	while ((child = 2 * i + 1) < w->count) {
 		if (child + 1 < w->count &&
-		    w->front[child + 1].value > w->front[child].value)
+		    precedes(w->front[child + 1], w->front[child]))
 			child++;
-		if (w->front[child].value <= item.value)
+		if (!precedes(w->front[child], item))
 			break;
 		w->front[i] = w->front[child];
 		i = child;
@@ -118,8 +139,11 @@ static uint32_t pop(struct largest_walk *w)
 	return first;
 }
 
-void largest_begin(struct largest_walk *w, const struct largest *l)
+void largest_begin(struct largest_walk *w, struct largest *l)
 {
+	for (uint32_t at = l->count / 2; l->has_new_ties && at-- > 0;)
+		sink(l, at, l->heap[at]);
+	l->has_new_ties = false;
 	w->l = l;
 	w->count = 0;
 	w->read = 0;

@@ -11,11 +11,16 @@
 
 struct largest {
 	uint64_t (*value_of)(const void *context, uint32_t account);
+	/* Orders equal values, the lowest first. NULL: the index itself. */
+	uint32_t (*tie_of)(const void *context, uint32_t account);
 	const void *context; /* Borrowed. */
 	uint32_t *heap;	     /* Owned; accounts. */
 	uint32_t *place;     /* Owned; of each account, in the heap. */
 	uint32_t count;
 	uint32_t capacity;
+	/* Set this after a change of all values that keeps their order, but can
+	 * make them equal. The next walk then orders the ties. */
+	bool has_new_ties;
 };
 
 void largest_init(struct largest *l,
@@ -32,6 +37,7 @@ void largest_changed(struct largest *l, uint32_t account);
 
 struct largest_item {
 	uint64_t value;
+	uint32_t tie;
 	uint32_t at; /* in the heap */
 };
 
@@ -43,9 +49,10 @@ struct largest_walk {
 	uint32_t read;
 };
 
-void largest_begin(struct largest_walk *w, const struct largest *l);
-/* The next one: the largest value first, no order among equals. False at the
- * end, or after LARGEST_READ_MAX. The walk is void when a value changes. */
+void largest_begin(struct largest_walk *w, struct largest *l);
+/* The next account: the largest value first, then the lowest tie-breaker. False
+ * at the end, or after LARGEST_READ_MAX. The walk is void when a value changes.
+ */
 bool largest_next(struct largest_walk *w, uint32_t *account);
 
 #endif

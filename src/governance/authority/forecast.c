@@ -400,7 +400,7 @@ static bool has_pending_act(const struct governance *g, uint64_t until_ms)
 		    register_act_of(g, acts->heap[i].number)->state ==
 			    REGISTER_DELAYED)
 			return true;
-	return is_due_by(&g->roll.reviews, until_ms) ||
+	return roles_may_change_by(g, until_ms) ||
 	       is_due_by(&g->acts.deadlines, until_ms);
 }
 

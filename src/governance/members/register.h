@@ -93,6 +93,8 @@ enum err roles_check(const struct governance *g, uint32_t account,
 		     const char *role, struct err_text *text);
 /* Call when an account's time of departure or its invitations change. */
 void roles_review(struct governance *g, uint32_t account);
+/* Whether a review may change a vote up to that time. */
+bool roles_may_change_by(const struct governance *g, uint64_t until_ms);
 /* Call before a block's due work. */
 void roles_begin_block(struct governance *g);
 void roles_end_delegations(struct governance *g, uint32_t account);

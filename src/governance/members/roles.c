@@ -87,6 +87,28 @@ void roles_review(struct governance *g, uint32_t account)
 		deadlines_set(&g->roll.reviews, account + 1, 1);
 }
 
+/* The times in the queue depend on when the node started, so they are ignored.
+ */
+bool roles_may_change_by(const struct governance *g, uint64_t until_ms)
+{
+	struct governance_delegation delegations[LIMIT_DELEGATIONS];
+
+	for (uint32_t i = 0; i < g->roll.reviews.count; i++) {
+		const uint32_t account = g->roll.reviews.heap[i].number - 1;
+		const struct member_profile *p = governance_profile(g, account);
+		const uint64_t time_ms = member_departure_ms(g, account);
+
+		if (time_ms == UINT64_MAX || time_ms > until_ms)
+			continue;
+		if (!member_has_departed(g, account) ||
+		    (eligibility_has_list(g) && p->standing_ms > 0 &&
+		     !p->is_delisted) ||
+		    governance_delegations(g, delegations, account) > 0)
+			return true;
+	}
+	return false;
+}
+
 /* Earlier departures are recorded in the first block that has list votes. */
 void roles_begin_block(struct governance *g)
 {

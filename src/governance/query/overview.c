@@ -133,6 +133,13 @@ static uint64_t carried_value(const void *context, uint32_t place)
 	return carried_rank(&e->p, &e->carry.list[place].power);
 }
 
+static uint32_t carrier_account(const void *context, uint32_t place)
+{
+	const struct entry *e = context;
+
+	return e->carry.list[place].account;
+}
+
 struct governance_carrier carrier_of(const struct entry *e,
 				     const struct carried *held)
 {
@@ -147,8 +154,10 @@ void carrier_changed(struct entry *e, const struct carried *held)
 {
 	uint32_t place = (uint32_t)(held - e->carry.list);
 
-	if (!e->carriers.value_of)
+	if (!e->carriers.value_of) {
 		largest_init(&e->carriers, carried_value, e);
+		e->carriers.tie_of = carrier_account;
+	}
 	e->carriers.context = e; /* Entries move when there are more. */
 	if (place == e->carriers.count)
 		largest_add(&e->carriers);
@@ -216,8 +225,11 @@ const struct proposal_index *governance_index(const struct governance *g)
 void governance_largest(const struct governance *g, struct largest_walk *out,
 			enum governance_unit unit)
 {
-	largest_begin(out, unit == UNIT_STAKE ? &g->accounts.by_stake
-					      : &g->accounts.by_reputation);
+	/* The heaps are no part of the state. */
+	struct accounts *all = (struct accounts *)&g->accounts;
+
+	largest_begin(out, unit == UNIT_STAKE ? &all->by_stake
+					      : &all->by_reputation);
 }
 
 uint64_t governance_ballot_total(const struct governance *g)

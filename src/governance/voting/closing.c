@@ -96,8 +96,7 @@ static bool take_next(struct governance *g)
 	return true;
 }
 
-/* The heap used for queries is unsuitable here, because its order of equal
- * entries depends on when the node started. */
+/* This order is part of the state. The heap for queries has the same order. */
 static bool ranks_before(const struct entry *e, const struct carried *one,
 			 const struct governance_carrier *other)
 {

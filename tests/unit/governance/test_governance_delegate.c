@@ -394,53 +394,43 @@ static uint32_t read_page(const struct test_gov *n,
 			  struct governance_delegation page[4],
 			  uint64_t *cursor)
 {
-	uint32_t count;
-
-	assert_true(governance_received(n->g, page, 4, 0, cursor, &count));
-	return count;
+	return governance_received(n->g, page, 4, 0, cursor);
 }
 
 static void received_delegations_come_in_pages(void **state)
 {
 	struct governance_delegation page[4];
 	uint32_t pages = 0, seen = 0, count;
-	bool met[12] = {false};
+	uint32_t last = 0;
 	uint64_t cursor = 0;
 	struct test_gov n;
 
 	(void)state;
 	gov_init_many(&n, 12);
 	for (uint32_t i = 1; i < 12; i++)
-		gov_delegate(&n, i, FULL, 0, 0, 0);
+		gov_delegate(&n, 1 + i * 7 % 11, FULL, 0, 0, 0);
 	gov_undelegate(&n, 5, 0);
 	do {
 		count = read_page(&n, page, &cursor);
 		for (uint32_t i = 0; i < count; i++) {
 			assert_int_equal(page[i].target, 0);
-			assert_false(met[page[i].principal]);
-			met[page[i].principal] = true;
+			assert_true(page[i].principal > last);
+			last = page[i].principal;
+			assert_int_not_equal(last, 5);
 		}
 		seen += count;
 		pages++;
 	} while (cursor != 0);
 	assert_int_equal(seen, 10);
 	assert_int_equal(pages, 3);
-	assert_false(met[5]);
-	cursor = 1000;
-	assert_false(governance_received(n.g, page, 4, 0, &cursor, &count));
-	cursor = UINT64_C(1) << 32 | 1; /* account 1's, which is not to 1 */
-	assert_false(governance_received(n.g, page, 4, 1, &cursor, &count));
 	gov_fini(&n);
 }
 
-/* The delegation to go on with ends between two pages, and its place in memory
- * is another's at once: no row is lost or told twice without a word. */
-static void a_page_that_begins_nowhere_says_so(void **state)
+static void a_page_can_begin_at_a_delegation_that_has_ended(void **state)
 {
 	struct governance_delegation page[4];
 	uint64_t cursor = 0;
 	struct test_gov n;
-	uint32_t count;
 
 	(void)state;
 	gov_init_many(&n, 12);
@@ -448,24 +438,16 @@ static void a_page_that_begins_nowhere_says_so(void **state)
 		gov_delegate(&n, i, FULL, 0, 0, 0);
 	assert_int_equal(read_page(&n, page, &cursor), 4);
 	gov_undelegate(&n, (uint32_t)(cursor >> 32), 0);
-	assert_false(governance_received(n.g, page, 4, 0, &cursor, &count));
 	gov_delegate(&n, 11, FULL, 0, 0, 0);
-	assert_false(governance_received(n.g, page, 4, 0, &cursor, &count));
-	/* Any other may come and go. */
-	cursor = 0;
 	assert_int_equal(read_page(&n, page, &cursor), 4);
-	gov_undelegate(&n, page[3].principal, 0);
-	gov_undelegate(&n, page[0].principal, 0);
-	gov_delegate(&n, page[0].principal, FULL, 0, 0, 0);
-	count = read_page(&n, page, &cursor);
-	assert_int_equal(count + read_page(&n, page, &cursor), 6);
+	assert_int_equal(page[0].principal, 6);
+	assert_int_equal(read_page(&n, page, &cursor), 2);
 	assert_int_equal(cursor, 0);
 	gov_fini(&n);
 }
 
-/* Who took back during a vote stands in the way until it votes no more: a
- * reading looks at some thousand and says where to go on. */
-static void a_reading_passes_over_so_many_ended_ones(void **state)
+/* Ended delegations stay in the list while a vote needs them. */
+static void a_long_list_has_the_same_order(void **state)
 {
 	enum { MANY = 5000 };
 	struct governance_delegation page[4];
@@ -477,16 +459,19 @@ static void a_reading_passes_over_so_many_ended_ones(void **state)
 	gov_delegate(&n, 2, FULL, 0, 0, 0);
 	for (uint32_t i = 3; i < MANY; i++)
 		gov_delegate(&n, i, FULL, 0, 0, 0);
+	for (uint32_t first = 2; first < 10; first += 4) {
+		assert_int_equal(read_page(&n, page, &cursor), 4);
+		assert_int_equal(page[0].principal, first);
+	}
+	cursor = 0;
 	gov_open(&n, 1, TYPE_TREASURY);
 	for (uint32_t i = 3; i < MANY; i++)
 		gov_undelegate(&n, i, 0);
 	gov_delegate(&n, 1, FULL, 0, 0, 0);
 	assert_int_equal(governance_received_count(n.g, 0), 2);
-	assert_int_equal(read_page(&n, page, &cursor), 1);
+	assert_int_equal(read_page(&n, page, &cursor), 2);
 	assert_int_equal(page[0].principal, 1);
-	assert_int_not_equal(cursor, 0);
-	assert_int_equal(read_page(&n, page, &cursor), 1);
-	assert_int_equal(page[0].principal, 2);
+	assert_int_equal(page[1].principal, 2);
 	assert_int_equal(cursor, 0);
 	gov_fini(&n);
 }
@@ -766,8 +751,9 @@ TEST_SUITE(test_governance_delegate)
 		cmocka_unit_test(
 			the_effective_delegation_follows_type_and_time),
 		cmocka_unit_test(received_delegations_come_in_pages),
-		cmocka_unit_test(a_page_that_begins_nowhere_says_so),
-		cmocka_unit_test(a_reading_passes_over_so_many_ended_ones),
+		cmocka_unit_test(
+			a_page_can_begin_at_a_delegation_that_has_ended),
+		cmocka_unit_test(a_long_list_has_the_same_order),
 		cmocka_unit_test(the_record_of_delegations_is_read_back),
 		cmocka_unit_test(impossible_delegations_are_noticed),
 		cmocka_unit_test(more_than_a_snapshot_may_see_is_noticed),
