@@ -26,13 +26,17 @@ if HAVE_CMOCKA
 check_PROGRAMS += test_ledger_walk ledger_replay
 TESTS += test_ledger_walk tests/generator/walk/test_replay.sh
 test_ledger_walk_SOURCES = tests/generator/walk/test_ledger_walk.c \
+	tests/generator/walk/queries.c tests/generator/walk/queries.h \
 	tests/generator/walk/records.c tests/generator/walk/records.h \
 	tests/generator/walk/roll.c \
 	tests/generator/walk/roll.h \
 	tests/generator/walk/succession.c tests/generator/walk/succession.h \
 	tests/generator/walk/twins.c tests/generator/walk/twins.h \
 	tests/generator/walk/walk.c tests/generator/walk/walk.h
-test_ledger_walk_LDADD = $(GENERATOR_LIBS) $(CMOCKA_LIBS)
+test_ledger_walk_LDADD = libgenerator.a libadmin.a libmonitor.a $(GENESIS_LIBS) \
+	$(PROTO_LIBS) $(JANSSON_LIBS) $(EV_LIBS) $(M_LIBS) $(CMOCKA_LIBS)
+test_ledger_walk_LDFLAGS = $(AM_LDFLAGS) \
+	-Wl,--wrap=clock_wall_ms,--wrap=call_hide_later_names
 ledger_replay_SOURCES = tests/generator/walk/replay.c tests/generator/walk/trace.h
 ledger_replay_LDADD = $(PROTO_LIBS)
 

@@ -327,6 +327,21 @@ static void test_successors_keep_their_people(void **state)
 	assert_true(t.inherited_acts > COMBINATIONS);
 }
 
+/* The twins then differ unless register_list_old_undone() works. */
+static void test_an_old_undone_replacement_is_inferred(void **state)
+{
+	struct walk_options options = {PRESET_MEMBERS, WALK_PROTOCOL_MIN};
+	struct walk_totals t = {0};
+
+	(void)state;
+	for (; t.inferred_replacements == 0; options.seed += PRESET_COUNT) {
+		assert_true(options.seed < COVERAGE_SEEDS_MAX);
+		walk_run(&t, &options);
+	}
+	print_message("inferred replacement: seed %" PRIu64 "\n",
+		      options.seed - PRESET_COUNT);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -335,6 +350,7 @@ int main(void)
 		cmocka_unit_test(test_a_live_network_holds_a_meeting),
 		cmocka_unit_test(test_lost_releases_are_matched_and_unmatched),
 		cmocka_unit_test(test_successors_keep_their_people),
+		cmocka_unit_test(test_an_old_undone_replacement_is_inferred),
 		cmocka_unit_test(test_no_token_counts_twice),
 		cmocka_unit_test(
 			test_every_kind_takes_effect_under_every_preset),

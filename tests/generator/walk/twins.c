@@ -1,6 +1,7 @@
 #include "tests/generator/walk/twins.h"
 
 #include "base/arena.h"
+#include "governance/members/members.h"
 #include "ledger/vote_cut.h"
 #include "tests/generator/walk/trace.h"
 #include "tests/unit/support/genesis_bytes.h"
@@ -198,6 +199,100 @@ static void compare_updates(const struct twins *t)
 			      "the events differ");
 }
 
+/* --- Derived memory --- */
+
+static bool lists_key(const struct governance *g, uint32_t account,
+		      const struct public_key *key)
+{
+	const struct register_act *a = governance_register_act(
+		g, governance_profile(g, account)->last_replacement);
+
+	while (a && !public_key_equal(&a->new_key, key))
+		a = governance_register_act(g, a->previous_replacement);
+	return a != NULL;
+}
+
+/* The lists of executed replacements are unordered. Before version 9, a record
+ * does not show which of two acts for the same key was executed. */
+static void compare_act(const struct twins *t, const struct governance *a,
+			const struct governance *b, uint32_t number)
+{
+	const struct register_act *x = governance_register_act(a, number);
+	const struct register_act *y = governance_register_act(b, number);
+
+	twins_require(t,
+		      x->previous == y->previous &&
+			      x->previous_invite == y->previous_invite,
+		      "the links between register acts differ");
+	twins_require(t,
+		      !register_act_is_pending(x) ||
+			      (x->previous_pending == y->previous_pending &&
+			       x->older == y->older && x->newer == y->newer),
+		      "the lists of pending acts differ");
+	twins_require(t,
+		      x->kind != REGISTER_REPLACE ||
+			      lists_key(a, x->member, &x->new_key) ==
+				      lists_key(b, x->member, &x->new_key),
+		      "the lists of replacements differ");
+}
+
+static void compare_account(const struct twins *t, const struct governance *a,
+			    const struct governance *b, uint32_t account)
+{
+	const struct member_profile *x = governance_profile(a, account);
+	const struct member_profile *y = governance_profile(b, account);
+
+	twins_require(
+		t,
+		x->last_act == y->last_act &&
+			x->last_pending == y->last_pending &&
+			x->last_invite == y->last_invite &&
+			x->last_departure == y->last_departure &&
+			x->invited_ms == y->invited_ms &&
+			(!x->stores_named_ms || x->named_ms == y->named_ms) &&
+			x->open_reserved == y->open_reserved,
+		"the derived parts of a profile differ");
+	twins_require(t,
+		      governance_received_count(a, account) ==
+				      governance_received_count(b, account) &&
+			      governance_received_stake(a, account) ==
+				      governance_received_stake(b, account),
+		      "the sums of received delegations differ");
+}
+
+/* No record has these values, so a difference may take long to reach a root. */
+static void compare_memory(const struct twins *t)
+{
+	const struct governance *a = ledger_governance(t->running.ledger);
+	const struct governance *b = ledger_governance(t->reloaded.ledger);
+
+	twins_require(t,
+		      governance_register_pending(a) ==
+			      governance_register_pending(b),
+		      "the newest pending acts differ");
+	for (uint32_t i = 1; i <= governance_register_count(a); i++)
+		compare_act(t, a, b, i);
+	for (uint32_t i = 0; i < governance_account_count(a); i++)
+		compare_account(t, a, b, i);
+}
+
+bool twins_have_inferred_replacement(const struct twins *t)
+{
+	const struct governance *g = ledger_governance(t->running.ledger);
+
+	for (uint32_t i = 0; i < governance_account_count(g); i++) {
+		for (const struct register_act *a = governance_register_act(
+			     g, governance_profile(g, i)->last_replacement);
+		     a; a = governance_register_act(g, a->previous_replacement))
+			if (a->state == REGISTER_OVERTURNED &&
+			    a->appeal_until_ms == 0)
+				return true;
+	}
+	return false;
+}
+
+/* --- The end of a block --- */
+
 /* Deferred votes stay in memory for a random number of blocks. */
 static void release_deferred(struct twins *t)
 {
@@ -237,5 +332,6 @@ const struct ledger_update *twins_end(struct twins *t)
 		ledger_release_ballots(a->ledger);
 	release_deferred(t);
 	reload(t);
+	compare_memory(t);
 	return &a->update;
 }

@@ -1,8 +1,8 @@
 /* Two ledgers that apply the same blocks and must agree.
  *
  * One runs through, works in random slices and defers most closed votes. The
- * other is rebuilt from its records after every block. A difference prints the
- * seed and aborts. */
+ * other is rebuilt from its records after every block, and its derived memory
+ * is compared too. A difference prints the seed and aborts. */
 #ifndef BCAI_TESTS_GENERATOR_WALK_TWINS_H
 #define BCAI_TESTS_GENERATOR_WALK_TWINS_H
 
@@ -39,5 +39,8 @@ void twins_begin(struct twins *t, const struct ledger_block *block);
 enum err twins_apply(struct twins *t, const struct tx *tx);
 /* The update is valid until the next block begins. */
 const struct ledger_update *twins_end(struct twins *t);
+/* Whether an undone key replacement exists that a reload must infer, because
+ * its record predates version 9. */
+bool twins_have_inferred_replacement(const struct twins *t);
 
 #endif

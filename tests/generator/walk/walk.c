@@ -12,6 +12,7 @@
 #include "governance/offices/offices.h"
 #include "ledger/successor.h"
 #include "proto/codec_tx.h"
+#include "tests/generator/walk/queries.h"
 #include "tests/generator/walk/roll.h"
 #include "tests/generator/walk/succession.h"
 #include "tests/generator/walk/twins.h"
@@ -527,6 +528,7 @@ static void run_blocks(struct walk *w)
 		if (!w->block.seals)
 			fill_block(w);
 		update = twins_end(&w->twins);
+		walk_compare_queries(&w->twins);
 		totals->early_checkpoints +=
 			update->checkpoint_due &&
 			ledger_checkpoint_is_early(w->twins.running.ledger);
@@ -558,6 +560,8 @@ void walk_run(struct walk_totals *totals, const struct walk_options *options)
 	totals->protections +=
 		protection_applies(w->g) &&
 		!w->genesis.governance.value[PARAM_MEMBERS_PROTECTION];
+	totals->inferred_replacements +=
+		twins_have_inferred_replacement(&w->twins);
 	finish(w);
 	free(w);
 }

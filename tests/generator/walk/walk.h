@@ -38,6 +38,7 @@ struct walk_totals {
 	uint32_t halts, timing_changes, validator_changes, upgrades;
 	uint32_t gaps, lost_seeds;
 	uint32_t inherited_acts;
+	uint32_t inferred_replacements; /* walks; see twins.h */
 	/* Releases in lost blocks, and reports with an uncovered rest. */
 	uint32_t matched_releases, unmatched_releases, debited_releases;
 	uint32_t decryptions, trustee_failures; /* of hidden votes */
