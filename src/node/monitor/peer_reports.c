@@ -171,13 +171,19 @@ struct peer_facts peer_reports_best_relay(const struct node *n)
 
 /* A validator adopts a view only while it is catching up. An observer always
  * does, and gives another reason when it is behind. A node sends its first
- * report after state sync. */
+ * report after state sync. A validator that has just started without a quorum
+ * cannot know yet whether it is behind. */
 static bool is_behind(const struct report_entry *entry)
 {
+	const struct status_report *r = &entry->report;
+
 	if (!entry->has_report)
 		return true;
-	return entry->report.hops > 0 &&
-	       entry->report.absence != ABSENCE_OBSERVER;
+	if (r->hops > 0)
+		return r->absence != ABSENCE_OBSERVER;
+	return !r->has_quorum && (r->absence == ABSENCE_RECALLING ||
+				  r->absence == ABSENCE_SIGN_LOG_OLD ||
+				  r->absence == ABSENCE_SIGN_LOG_AHEAD);
 }
 
 bool peer_reports_has_current_peer(const struct node *n)
