@@ -1,5 +1,6 @@
 noinst_LIBRARIES += libbackup.a
 libbackup_a_SOURCES = \
+	src/backup/check_file.c src/backup/check_file.h \
 	src/backup/encrypted.c src/backup/encrypted.h \
 	src/backup/file.c src/backup/file.h \
 	src/backup/format.c src/backup/format.h \

@@ -64,6 +64,7 @@ libnode_a_SOURCES = \
 	src/node/mempool/tx_relay.c src/node/mempool/tx_relay.h \
 	src/node/mempool/seal.c src/node/mempool/seal.h \
 	src/node/mempool/txpool.c src/node/mempool/txpool.h \
+	src/node/recovery/backup_check.c src/node/recovery/backup_check.h \
 	src/node/recovery/decision.c src/node/recovery/decision.h \
 	src/node/recovery/doubt.c src/node/recovery/recovery.h \
 	src/node/recovery/gap_notice.c src/node/recovery/gap_notice.h \

@@ -934,6 +934,7 @@ void node_free(struct node **pn)
 	txpool_free(&n->txpool);
 	tx_relay_close(n);
 	notify_close(n);
+	backup_check_close(n);
 	bridge_host_close(n);
 	own_txs_free(&n->own_txs);
 	if (n->admin)

@@ -35,6 +35,8 @@ nodesim_SOURCES = \
 	tests/nodesim/gateway.h \
 	tests/nodesim/growth.c \
 	tests/nodesim/growth.h \
+	tests/nodesim/holds.c \
+	tests/nodesim/holds.h \
 	tests/nodesim/host.c \
 	tests/nodesim/host.h \
 	tests/nodesim/keys.c \
@@ -77,6 +79,8 @@ nodesim_SOURCES = \
 	tests/nodesim/recount/winners.c \
 	tests/nodesim/recovery.c \
 	tests/nodesim/recovery.h \
+	tests/nodesim/remote.c \
+	tests/nodesim/remote.h \
 	tests/nodesim/reports.c \
 	tests/nodesim/reports.h \
 	tests/nodesim/resume.c \
@@ -120,6 +124,7 @@ nodesim_SOURCES = \
 	tests/nodesim/test_seats.c \
 	tests/nodesim/test_secret.c \
 	tests/nodesim/test_slowness.c \
+	tests/nodesim/test_snapshots.c \
 	tests/nodesim/test_stops.c \
 	tests/nodesim/test_submissions.c \
 	tests/nodesim/threads.c \

@@ -6,9 +6,11 @@
 #include "tests/nodesim/clients.h"
 #include "tests/nodesim/crowd.h"
 #include "tests/nodesim/growth.h"
+#include "tests/nodesim/holds.h"
 #include "tests/nodesim/liveness.h"
 #include "tests/nodesim/operator.h"
 #include "tests/nodesim/oracle.h"
+#include "tests/nodesim/remote.h"
 #include "tests/nodesim/resume.h"
 #include "tests/nodesim/returns.h"
 #include "tests/nodesim/task.h"
@@ -144,6 +146,46 @@ static void check_outcome(struct host *witness, const struct host *source)
 	oracle.lost.height = oracle.may_lose_from = 0;
 }
 
+/* Stopped observers boot with their abandoned blocks, and prove them. */
+static void show_abandoned_blocks(unsigned members)
+{
+	members &= ~liveness_enabled_hosts() & ~oracle_validator_hosts();
+	EACH_NODE (h) {
+		if (!(members & host_bit(h)) || h->is_running)
+			continue;
+		h->is_forking = h->may_meet_fork = true;
+		host_start_once(h);
+	}
+	task_sleep(40 * SECOND);
+}
+
+static void stop_abandoned_observers(void)
+{
+	EACH_NODE (h) {
+		if (!h->is_enabled && h->may_meet_fork) {
+			host_kill(h);
+			h->is_forking = h->may_meet_fork = false;
+		}
+	}
+}
+
+/* Neither the abandoned blocks nor their backups may stop a validator. */
+static void check_abandoned_history(unsigned gone)
+{
+	note("abandoned observers");
+	show_abandoned_blocks(~gone);
+	liveness_check_finality();
+	EACH_NODE (h) {
+		if (h->is_enabled) {
+			host_stop(h);
+			host_start(h);
+		}
+	}
+	task_sleep(10 * SECOND);
+	liveness_check_finality();
+	stop_abandoned_observers();
+}
+
 static void restart_observers(unsigned gone)
 {
 	wipe_and_start(~liveness_enabled_hosts() & ~gone);
@@ -268,6 +310,8 @@ void losses_roll_back(struct loss loss)
 	}
 	check_outcome(source, source);
 	waive_lost_certificates(source, height);
+	if (loss.observers_return)
+		check_abandoned_history(loss.gone);
 	restart_observers(loss.gone);
 	check_return();
 }
@@ -331,6 +375,114 @@ void losses_restore_sole(struct host *h, bool observer_survives)
 	restart_observers(0);
 }
 
+static void take_snapshots(unsigned members)
+{
+	EACH_NODE (h) {
+		if (members & host_bit(h))
+			host_stop(h);
+	}
+	EACH_NODE (h) {
+		if (members & host_bit(h)) {
+			operator_copy_directory(h);
+			host_start(h);
+		}
+	}
+	liveness_check_finality();
+}
+
+static void start_from_snapshots(unsigned members)
+{
+	cut_power(EVERYBODY);
+	oracle.may_lose_from = 1;
+	task_sleep(10 * SECOND + sim_below(2 * MINUTE));
+	EACH_NODE (h) {
+		if (members & host_bit(h)) {
+			operator_start_from_copy(h);
+			oracle_forget_statements(h);
+			host_start(h);
+		}
+	}
+}
+
+/* The transaction would give a careless validator something to sign. */
+static void reveal(enum revelation revelation, struct host *witness)
+{
+	if (revelation == BY_LATE_BACKUPS) {
+		task_sleep(2 * MINUTE + 2 * SECOND);
+		EACH_NODE (h)
+			REQUIRE(!h->node || !recovery_holds(h->node),
+				"history: %s still waits for the storage",
+				h->name);
+	}
+	if (revelation != BY_BACKUPS)
+		liveness_check_finality();
+	remote.is_unreachable = false;
+	if (revelation == BY_OBSERVERS)
+		show_abandoned_blocks(EVERYBODY);
+	task_sleep(revelation == BY_LATE_BACKUPS ? 3 * MINUTE : 10 * SECOND);
+	clients_probe(witness);
+	task_sleep(MINUTE);
+}
+
+/* The ledger's gap begins after the blocks that were signed without evidence.
+ */
+static void check_reported_gaps(unsigned members)
+{
+	EACH_NODE (h) {
+		if (!(members & host_bit(h)))
+			continue;
+
+		const struct recovery_file *f = &h->node->recovery.saved;
+
+		REQUIRE(f->gap_from_ms <= oracle.lost.from_ms &&
+				f->gap_until_ms >= oracle.lost.until_ms,
+			"history: the gap of %s does not cover the lost blocks",
+			h->name);
+	}
+}
+
+unsigned losses_return_to_snapshots(enum revelation revelation)
+{
+	const unsigned validators = oracle_validator_hosts();
+	const unsigned backed_up = revelation == BY_OBSERVERS ? 0 : validators;
+	const uint32_t epoch = oracle.validators.epoch;
+	struct host *witness = &hosts[__builtin_ctz(validators)];
+
+	remote.pauses_uploads = true;
+	open_vote(witness);
+	take_snapshots(validators);
+	cast_ballots(witness);
+	if (oracle.validators.epoch != epoch || oracle.has_next_validators)
+		return 0;
+	note("snapshots");
+	EACH_NODE (h) {
+		if (backed_up & host_bit(h))
+			remote_upload(h);
+	}
+	remote.is_unreachable = revelation == BY_LATE_BACKUPS;
+	start_from_snapshots(validators);
+	holds_begin_accident(backed_up);
+	reveal(revelation, witness);
+
+	const unsigned informed = holds_informed_hosts();
+
+	REQUIRE((informed & backed_up) == backed_up,
+		"history: a validator has not listed its backups");
+	note(informed ? "held" : "unnoticed");
+	stop_abandoned_observers();
+	resume_rollback(NULL);
+	liveness_check_finality();
+	check_reported_gaps(informed);
+	clients_repeat_lost_probes(witness);
+	oracle.lost.height = oracle.may_lose_from = 0;
+	holds_end_accident();
+	remote.pauses_uploads = false;
+	if (informed == validators)
+		check_abandoned_history(0);
+	restart_observers(0);
+	return informed;
+}
+
 /* --- For the search --- */
 
 /* Returns 0 for an empty set. */
@@ -356,6 +508,7 @@ static void roll_back_at_random(struct loss loss)
 	    sim_one_in(3))
 		loss.leaver = &hosts[TWINNED];
 	loss.is_gone_early = !loss.leaver && sim_one_in(4);
+	loss.observers_return = sim_one_in(2);
 	losses_roll_back(loss);
 }
 
@@ -364,6 +517,15 @@ void losses_inject(bool may_lose_blocks)
 	liveness_check_signing();
 
 	const unsigned validators = oracle_validator_hosts();
+
+	if (may_lose_blocks && sim_one_in(3)) {
+		losses_return_to_snapshots(
+			remote.is_configured
+				? (enum revelation)sim_below(BY_OBSERVERS + 1)
+				: BY_OBSERVERS);
+		return;
+	}
+
 	struct loss loss = {.gone = any_of(validators >> ARCHIVES << ARCHIVES)};
 
 	if (sim_one_in(4) || !oracle_is_quorum(~loss.gone))

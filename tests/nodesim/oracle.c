@@ -2,6 +2,7 @@
 
 #include "node/state.h"
 #include "tests/nodesim/clients.h"
+#include "tests/nodesim/holds.h"
 #include "tests/nodesim/payments.h"
 #include "tests/nodesim/recount/recount.h"
 #include "tests/nodesim/sealed.h"
@@ -233,6 +234,7 @@ static void record_statement(const struct statement *s, uint32_t voter,
 	if (voter_host(sim.host->node, s->epoch, voter) != sim.host)
 		return;
 	sign_log_on_sent(s, signature);
+	holds_on_statement(s);
 	HASH_FIND(hh, *table, key, sizeof(key), v);
 	if (!v) {
 		v = mem_alloc(sizeof(*v));

@@ -24,6 +24,8 @@ const char *const PLANTED_TESTS[PLANTED_COUNT] = {
 		"a_burst_on_slow_links_delays_no_other_member",
 	[PLANTED_ACCEPTED_BEFORE_WRITE] =
 		"an_accepted_transaction_survives_a_power_cut",
+	[PLANTED_SIGNS_DESPITE_EVIDENCE] =
+		"a_proof_of_lost_blocks_stops_several_validators",
 	[PLANTED_RECALL_OMITS_NULLIFY] =
 		"a_nullify_vote_reveals_an_outdated_sign_log",
 };
@@ -136,6 +138,14 @@ void wrap_recovery_begin(struct node *n)
 {
 	if (planted != PLANTED_SIGNS_ON_OLD_DATA)
 		real_recovery_begin(n);
+}
+
+WRAP(recovery_stops_signing);
+bool wrap_recovery_stops_signing(const struct recovery_facts *f)
+{
+	return planted == PLANTED_SIGNS_DESPITE_EVIDENCE
+		       ? f->has_later_set || f->is_outvoted
+		       : real_recovery_stops_signing(f);
 }
 
 /* The remembered validators, which admission.c drops, are the second remedy. */

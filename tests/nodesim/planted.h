@@ -25,6 +25,7 @@
 	X(SIGNS_ON_OLD_DATA, "signs-on-old-data")                              \
 	X(ADMITS_BY_OLD_DATA, "admits-by-old-data")                            \
 	X(NO_SEND_WINDOW, "no-send-window")                                    \
+	X(SIGNS_DESPITE_EVIDENCE, "signs-despite-evidence")                    \
 	X(SEEDS_KEPT, "seeds-kept")                                            \
 	X(ACCEPTED_BEFORE_WRITE, "accepted-before-write")                      \
 	X(RECALL_OMITS_NULLIFY, "recall-omits-nullify")

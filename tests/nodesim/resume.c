@@ -2,6 +2,7 @@
 
 #include "node/state.h"
 #include "tests/nodesim/clients.h"
+#include "tests/nodesim/holds.h"
 #include "tests/nodesim/liveness.h"
 #include "tests/nodesim/operator.h"
 #include "tests/nodesim/oracle.h"
@@ -26,6 +27,7 @@ static void confirm(struct host *h, const struct recovery_report *report)
 	REQUIRE(h->has_lost_sign_log || oracle.may_lose_from > 0,
 		"recovery: %s needs its operator without a loss: %s", h->name,
 		report->text);
+	holds_check_confirmation(h, report->evidence);
 	REQUIRE(!operator_resume(h),
 		"recovery: %s refuses the confirmation that it offered",
 		h->name);

@@ -14,6 +14,7 @@
 #include "tests/nodesim/readback.h"
 #include "tests/nodesim/recount/recount.h"
 #include "tests/nodesim/recovery.h"
+#include "tests/nodesim/remote.h"
 #include "tests/nodesim/reports.h"
 #include "tests/nodesim/resume.h"
 #include "tests/nodesim/scenario.h"
@@ -259,6 +260,8 @@ void scenario_search(void)
 	crowd_plan();
 	clock_jumps_plan();
 	late_copy_plan();
+	if (!sim_one_in(3))
+		remote_plan();
 	found_and_grow(unreliable);
 	crowd_generate(true);
 	late_copy_generate(true);

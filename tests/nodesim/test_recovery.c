@@ -526,8 +526,11 @@ static void resume(struct host *h, enum doubt evidence, enum recovery_risk risk)
 {
 	EXPECT(report_of(h).evidence == evidence);
 	EXPECT(report_of(h).risk == risk);
+
+	const bool replaces_log = recovery_current(h->node).replaces_log;
+
 	MUST(operator_resume(h));
-	if (h->node->recovery.saved.replaces_log) {
+	if (replaces_log) {
 		EXPECT(AWAIT(h->node && !h->node->recovery.restarts, MINUTE));
 		oracle_forget_statements(h);
 		sign_log_on_start(h);

@@ -656,19 +656,20 @@ static void return_to_snapshots(uint64_t blocks_before_return)
 	EXPECT(liveness_check_finality());
 	make_blocks(blocks_before_return);
 	returns_schedule(ABSENT, 0);
-	task_sleep(20 * SECOND);
-	make_blocks(30);
+	task_sleep(MINUTE);
 
 	unsigned doubting = 0;
 
 	for (struct host *h = hosts; h < ABSENT; h++) {
 		if (resume_report(h).evidence != DOUBT_CONFLICT)
 			continue;
-		EXPECT(!reports_health_row(h, "history").ok);
+		EXPECT(!reports_health_row(h, "history").ok &&
+		       recovery_holds(h->node));
 		confirm(h);
 		EXPECT(reported_start_ms(h) > 0);
 		doubting++;
 	}
+	make_blocks(30);
 	EXPECT(doubting >= 2 && returns_check(ABSENT));
 	expect_unharmed(FOUNDERS);
 }

@@ -38,6 +38,7 @@ bool protected_is_node_entry(const char *name)
 					    "audit.log",
 					    "backed-up",
 					    "clock-synchronised",
+					    "backup-check.json",
 					    "backup-state.json",
 					    "backup.pass",
 					    "before-wipe",

@@ -159,6 +159,8 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	{"clock-synchronised", "Mark that this machine has had a synchronised "
 			       "clock, for clock_jumps: auto"},
 	{"backup.pass", "Passphrase of the backups that setup schedules"},
+	{"backup-check.json", "Later backups that backup_list has named, and "
+			      "those that the operator has dismissed"},
 	{"backup-state.json",
 	 "Result of the last \"backup rotate\" and its copy"},
 	{"site-files/", "Further files for backups with keys, such as the "
@@ -215,7 +217,8 @@ static const struct doc_setting NODE[] = {
 	 "none"},
 	{"backup_list",
 	 "Shell command that prints the copies of backup_copy, one NAME or "
-	 "NAME;BYTES per line, so that doctor can check them. Only the "
+	 "NAME;BYTES per line. doctor checks them, and a validator runs the "
+	 "command at each start to detect lost blocks. Only the "
 	 "configuration file can set it, and it needs no restart",
 	 "none"},
 	{"backup_copy",

@@ -3,6 +3,7 @@
  * must first confirm that no other machine signs with the key. */
 #include "cli/validator/key_recall.h"
 
+#include "backup/check_file.h"
 #include "backup/rotated.h"
 #include "base/files.h"
 #include "cli/setup/data_dir.h"
@@ -90,6 +91,8 @@ static enum err prepare(const struct cli *cli, const char *path,
 		return recovery_file_save(&next, dir, text);
 	if (!e)
 		e = recovery_file_save(&next, dir, text);
+	if (!e)
+		e = backup_check_file_confirm_stopped(dir, text);
 	if (e)
 		return e;
 	backup_begin_series(dir);

@@ -177,6 +177,7 @@ static void check_signing(struct admin_check *out, const struct diagnosis *d)
 	char waits[ERR_TEXT_BYTES];
 	struct err_text cause;
 	const enum token_state token = signer_state(n->signer, &cause);
+	const enum doubt evidence = recovery_evidence(n);
 
 	out->name = "signing";
 	if (electorate_find(&n->voters, secret_key_public(n->key)) < 0)
@@ -185,7 +186,8 @@ static void check_signing(struct admin_check *out, const struct diagnosis *d)
 		out->ok = d->facts.seat < 0 || own == ABSENCE_SYNCING ||
 			  (own == ABSENCE_NONE && !n->clock_hold.is_active &&
 			   !keeps_missing_blocks(n));
-	if (recovery_evidence(n) == DOUBT_LOST_BLOCKS)
+	if (evidence == DOUBT_LOST_BLOCKS || evidence == DOUBT_CONFLICT ||
+	    evidence == DOUBT_LATER_BACKUP)
 		out->ok = false;
 	out->is_token =
 		own == ABSENCE_TOKEN || (out->ok && token == TOKEN_FAILS);

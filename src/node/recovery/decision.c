@@ -13,11 +13,9 @@ static bool is_alone(const struct recovery_facts *f)
 /* No other validator can contradict a quorum alone, so weaker signs count. */
 static enum doubt evidence_alone(const struct recovery_facts *f)
 {
-	if (f->has_conflict)
-		return DOUBT_CONFLICT;
 	if (f->has_claim || (f->is_log_unknown && f->has_proven_height))
 		return DOUBT_PEER_AHEAD;
-	if (f->has_later_backup)
+	if (f->has_later_backup || f->has_later_copy)
 		return DOUBT_LATER_BACKUP;
 	return f->is_log_unknown || f->is_log_outdated ? DOUBT_SIGN_LOG
 						       : DOUBT_NONE;
@@ -32,11 +30,13 @@ static enum doubt find_evidence(const struct recovery_facts *f)
 						   : DOUBT_NONE;
 	if (f->lacks_blocks)
 		return DOUBT_LOST_BLOCKS;
+	if (f->has_conflict)
+		return DOUBT_CONFLICT;
 	if (is_alone(f))
 		return evidence_alone(f);
-	if (f->is_log_unknown)
-		return DOUBT_SIGN_LOG;
-	return f->has_conflict ? DOUBT_CONFLICT : DOUBT_NONE;
+	if (f->has_later_copy)
+		return DOUBT_LATER_BACKUP;
+	return f->is_log_unknown ? DOUBT_SIGN_LOG : DOUBT_NONE;
 }
 
 /* Whether every node that may have later blocks is known, and has responded.
@@ -81,7 +81,8 @@ static bool may_sign_alone(const struct recovery_facts *f, enum doubt evidence)
 
 bool recovery_stops_signing(const struct recovery_facts *f)
 {
-	return f->has_later_set || f->is_outvoted;
+	return f->has_later_set || f->has_conflict || f->has_later_copy ||
+	       f->is_outvoted;
 }
 
 static bool may_sign(const struct recovery_facts *f, enum doubt evidence)

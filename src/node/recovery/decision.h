@@ -33,7 +33,8 @@ struct recovery_facts {
 	bool is_log_outdated; /* a peer has served blocks beyond it */
 	bool has_claim;	      /* a configured peer reports a greater height */
 	bool has_proven_height; /* a greater height is certified */
-	bool has_later_backup;
+	bool has_later_backup;	/* on this machine, by its date */
+	bool has_later_copy; /* of a backup, with a block that the data lacks */
 	bool exceeds_tolerance; /* more than f of the weight doubts its history
 				 */
 	bool is_outvoted; /* more than f of the weight has another history */
@@ -70,7 +71,8 @@ struct recovery_decision {
 
 struct recovery_decision recovery_decide(const struct recovery_facts *f);
 /* Whether a validator must stop even if it is not held. Reads only
- * `has_later_set` and `is_outvoted`, because it runs before every signature. */
+ * `has_later_set`, `has_conflict`, `has_later_copy` and `is_outvoted`, because
+ * it runs before every signature. */
 bool recovery_stops_signing(const struct recovery_facts *f);
 
 /* An own vote in a view after the root, which is the last finalised block. */

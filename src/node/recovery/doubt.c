@@ -31,6 +31,14 @@ void recovery_save(struct node *n)
 		node_fail(n, e, "failed to save the recovery: %s", text.text);
 }
 
+void recovery_wake(struct node *n)
+{
+	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
+
+	drive_event(n, &ev);
+	node_update_work(n);
+}
+
 /* --- Evidence --- */
 
 static bool is_alone(const struct node *n)
@@ -175,6 +183,7 @@ void recovery_on_conflict(struct node *n, const struct public_key *peer,
 	r->saved.is_confirmed = false;
 	r->is_held |= is_alone(n);
 	recovery_save(n);
+	recovery_wake(n);
 }
 
 void recovery_on_comparison(struct node *n)
@@ -328,6 +337,7 @@ struct recovery_decision recovery_current(const struct node *n)
 		.has_claim = r->saved.peer_height > height,
 		.has_proven_height = sync_proven(n) > height,
 		.has_later_backup = lost_history_is_old_copy(n),
+		.has_later_copy = r->backups.later != NULL,
 		.exceeds_tolerance = lost_history_exceeds_tolerance(n),
 		.is_outvoted = r->is_outvoted,
 		.is_confirmed = r->saved.is_confirmed,
@@ -350,7 +360,6 @@ enum doubt recovery_evidence(const struct node *n)
 
 static void try_release(struct node *n)
 {
-	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
 	struct recovery_file *f = &n->recovery.saved;
 	size_t count = 0;
 	struct net_peer_info *all = list_peers(n, &count);
@@ -375,8 +384,7 @@ static void try_release(struct node *n)
 		recovery_save(n);
 	}
 	n->recovery.is_held = false;
-	drive_event(n, &ev);
-	node_update_work(n);
+	recovery_wake(n);
 }
 
 /* The statements serve one recovery, which ends with its last write. */
@@ -426,6 +434,7 @@ void recovery_on_second(struct node *n)
 	r->still_s = height == r->height ? r->still_s + 1 : 0;
 	r->height = height;
 	r->lacking_s = r->still_s > 0 && lacks_blocks(n) ? r->lacking_s + 1 : 0;
+	backup_check_on_second(n);
 	lost_history_watch(n, NULL);
 	history_on_second(n);
 	quarantine_review(n, NULL);
@@ -440,8 +449,11 @@ void recovery_on_second(struct node *n)
 
 	const enum doubt evidence = recovery_evidence(n);
 
-	if (!was_held && (evidence == DOUBT_NONE || evidence == DOUBT_CONFLICT))
+	if (!was_held && evidence == DOUBT_NONE)
 		finish(n);
+	/* A block that records a gap can end a conflict. */
+	if (r->logged == DOUBT_CONFLICT && evidence != DOUBT_CONFLICT)
+		recovery_wake(n);
 	log_change(n, evidence);
 }
 
@@ -461,6 +473,7 @@ void recovery_begin(struct node *n)
 	r->backup_height =
 		backup_rotated_height(n->config->data_dir, &n->genesis_hash,
 				      secret_key_public(n->key), last->time_ms);
+	backup_check_open(n);
 	/* An observer's log counts too, because its key may join a later set.
 	 */
 	for (size_t i = 0; i < n->signed_before.count; i++)
@@ -475,6 +488,7 @@ void recovery_begin(struct node *n)
 		if (node_is_validator(n) && !r->saved.is_rolling_back) {
 			backup_begin_series(n->config->data_dir);
 			lost_history_save(n);
+			backup_check_confirm(n);
 		}
 		recovery_save(n);
 	}
@@ -496,9 +510,11 @@ bool recovery_holds(const struct node *n)
 {
 	const struct recovery_facts f = {
 		.has_later_set = later_epoch_is_proven(n),
+		.has_conflict = n->recovery.saved.conflict_height > 0,
+		.has_later_copy = n->recovery.backups.later != NULL,
 		.is_outvoted = n->recovery.is_outvoted};
 
 	return node_is_validator(n) &&
 	       (n->recovery.is_held || n->recovery.restarts ||
-		recovery_stops_signing(&f));
+		n->recovery.backups.waits || recovery_stops_signing(&f));
 }

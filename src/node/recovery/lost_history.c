@@ -48,21 +48,40 @@ static uint64_t next_block_ms(struct node *n)
 	return now_ms > last_ms ? now_ms : last_ms + 1;
 }
 
-void lost_history_save(struct node *n)
+bool lost_history_find_branch(const struct node *n, uint64_t *height)
+{
+	const struct recovery_state *r = &n->recovery;
+
+	*height = ledger_last_block(n->ledger)->height;
+	if (r->saved.conflict_height > 0)
+		*height = r->saved.common_height;
+	else if (r->backups.later && r->backups.height < *height)
+		*height = r->backups.height;
+	else
+		return false;
+	return true;
+}
+
+/* The ledger's gap cannot reach back to a fork, so this node reports that
+ * longer period itself. */
+static void save_from_branch(struct node *n, uint64_t until_ms)
 {
 	struct recovery_file *f = &n->recovery.saved;
-	const uint64_t conflict = f->conflict_height;
+	uint64_t branch = 0;
 
 	keep_local_gap(n);
-	/* The ledger's gap cannot reach back to a fork, so this node reports
-	 * that longer period itself. */
-	f->gap_from_ms = conflict > 0
-				 ? lost_history_time_of(n, f->common_height)
+	f->is_gap_local = lost_history_find_branch(n, &branch);
+	f->gap_from_ms = f->is_gap_local
+				 ? lost_history_time_of(n, branch)
 				 : ledger_last_block(n->ledger)->time_ms;
-	f->gap_until_ms = next_block_ms(n);
-	f->is_gap_local = conflict > 0;
+	f->gap_until_ms = until_ms;
 	f->conflict_height = 0;
 	recovery_save(n);
+}
+
+void lost_history_save(struct node *n)
+{
+	save_from_branch(n, next_block_ms(n));
 }
 
 uint64_t lost_history_time_of(const struct node *n, uint64_t height)
@@ -274,6 +293,9 @@ void lost_history_on_block(struct node *n, const struct ledger_block *block)
 
 	if (block->follows_gap)
 		gap_notice_keep(n, gap_last(ledger_governance(n->ledger)));
+	/* A quorum has abandoned the other history. */
+	if (block->follows_gap && n->recovery.saved.conflict_height > 0)
+		save_from_branch(n, block->time_ms);
 	compare_with_backups(n, block);
 	returned_epochs_on_block(n, block);
 	if (block->seals || block->time_ms >= n->recovery.doubting_ms)

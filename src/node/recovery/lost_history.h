@@ -19,7 +19,10 @@ struct node;
 
 /* The time of a stored block; the time of the genesis if it is not stored. */
 uint64_t lost_history_time_of(const struct node *n, uint64_t height);
-/* Save the recovery with a gap that ends now, and covers any conflict. */
+/* Whether this node has continued with other blocks than those that it lost.
+ * `height` then gets the last block that both histories are known to share. */
+bool lost_history_find_branch(const struct node *n, uint64_t *height);
+/* Save the recovery with a gap that ends now, and covers any branch. */
 void lost_history_save(struct node *n);
 /* Whether more than f of the weight has lost its history at the same time. */
 bool lost_history_exceeds_tolerance(const struct node *n);

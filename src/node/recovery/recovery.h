@@ -9,6 +9,8 @@
  * - No validator can contradict a node that is a quorum alone. This module
  *   holds such a node until all its configured peers are connected, and it has
  *   their blocks.
+ * - A proof of lost blocks, or a copied backup with such blocks, stops every
+ *   validator. No response resolves that evidence.
  *
  * Evidence needs time to arrive, so a node whose data may be old first listens
  * for RECOVERY_LISTEN_S. The end of that period resolves no doubt.
@@ -23,6 +25,7 @@
 #include "consensus/electorate.h"
 #include "governance/authority/gap.h"
 #include "net/net.h"
+#include "node/recovery/backup_check.h"
 #include "node/recovery/decision.h"
 #include "node/recovery/rollback.h"
 #include "storage/recovery_file.h"
@@ -65,6 +68,7 @@ struct recovery_state {
 	bool is_outvoted;		/* see recovery_on_comparison */
 	struct history_gap earlier_gap; /* see gap_notice.h */
 	struct rollback_state rollback;
+	struct backup_check backups;
 };
 
 /* Call before the sign log is opened. */
@@ -102,6 +106,8 @@ MUST_USE enum err recovery_resume(void *node, struct err_text *text);
 struct recovery_decision recovery_current(const struct node *n);
 /* Add the peers that matter for `out->evidence`, and have not responded. */
 void recovery_list_silent(const struct node *n, struct recovery_report *out);
+/* Call when a hold may have begun or ended. */
+void recovery_wake(struct node *n);
 /* Stops the node on failure, because a restart would forget the change. */
 void recovery_save(struct node *n);
 

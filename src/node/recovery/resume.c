@@ -16,6 +16,9 @@
 
 #define LISTED_VOTES_MAX 5U
 #define LISTED_PEERS_MAX 2U
+#define WAITS_FOR_LIST                                                         \
+	"waiting up to two minutes for backup_list, which may name a later "   \
+	"backup"
 
 static void describe(const struct node *n, enum doubt evidence, char *out)
 {
@@ -48,18 +51,24 @@ static void describe(const struct node *n, enum doubt evidence, char *out)
 			 later_epoch_validators(n)->epoch},
 	};
 
+	if (evidence == DOUBT_LATER_BACKUP && r->backups.later) {
+		diagnosis_append(
+			out, "this node's data lacks blocks of its backup %s",
+			r->backups.later);
+		return;
+	}
 	diagnosis_append(out, "%s", texts[evidence].text);
 	if (texts[evidence].number > 0)
 		diagnosis_append(out, " %" PRIu64, texts[evidence].number);
 }
 
 /* A gap restarts only the votes that are still open. */
-static void describe_closed_votes(const struct node *n, char *out)
+static void describe_closed_votes(const struct node *n, uint64_t branch,
+				  char *out)
 {
 	const struct governance *g = ledger_governance(n->ledger);
-	const struct history_gap gap = {
-		lost_history_time_of(n, n->recovery.saved.common_height),
-		ledger_last_block(n->ledger)->time_ms};
+	const struct history_gap gap = {lost_history_time_of(n, branch),
+					ledger_last_block(n->ledger)->time_ms};
 	const char *lead = "; these closed votes may lack ballots, but keep "
 			   "their results if you confirm:";
 	uint32_t count = 0;
@@ -181,6 +190,7 @@ void recovery_report(void *node, struct recovery_report *out)
 	/* Other validators may be making blocks all the time. */
 	const uint32_t waited_s =
 		is_alone || evidence == DOUBT_LATER_SET ? r->still_s : r->up_s;
+	uint64_t branch = 0;
 
 	*out = (struct recovery_report){.evidence = evidence, .risk = d.risk};
 	if (evidence == DOUBT_NONE && history_conflict(n) > 0)
@@ -190,28 +200,31 @@ void recovery_report(void *node, struct recovery_report *out)
 				 "resolves; keep its data, and see the row "
 				 "history of \"bcai-gov health\"",
 				 history_conflict(n));
+	else if (evidence == DOUBT_NONE && r->backups.waits)
+		diagnosis_append(out->text, WAITS_FOR_LIST);
 	else
 		describe(n, evidence, out->text);
 	if (evidence == DOUBT_NONE && history_conflict(n) == 0)
 		describe_waiting_peers(n, out->text);
-	if (r->saved.conflict_height > 0 &&
-	    (evidence == DOUBT_CONFLICT || d.restarts))
-		describe_closed_votes(n, out->text);
+	if (d.records_gap && lost_history_find_branch(n, &branch))
+		describe_closed_votes(n, branch, out->text);
 	out->is_pending =
 		r->restarts || r->up_s < RECOVERY_LISTEN_S ||
 		r->up_s < r->branch_due_s ||
 		(r->lacking_s > 0 && r->lacking_s < RECOVERY_LISTEN_S);
 	if (evidence == DOUBT_NONE) {
-		out->is_pending |= is_replaying(n);
+		out->is_pending |= is_replaying(n) || r->backups.waits;
 		return;
 	}
 	if (!r->is_outvoted)
 		recovery_list_silent(n, out);
-	out->is_pending |= waited_s < RECOVERY_LISTEN_S;
+	out->is_pending |= waited_s < RECOVERY_LISTEN_S ||
+			   (evidence == DOUBT_LATER_BACKUP && !is_alone &&
+			    n->sync.syncing);
 	out->obstacle = find_obstacle(n, out);
 	/* Consensus is about to resume. */
 	if (!out->obstacle && !d.replaces_log && !d.abandons_epochs &&
-	    (r->saved.is_confirmed ||
+	    ((r->saved.is_confirmed && !r->backups.later) ||
 	     (evidence == DOUBT_SIGN_LOG && !r->is_held &&
 	      out->silent_count == 0))) {
 		out->is_pending = true;
@@ -239,6 +252,9 @@ bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 	      n->recovery.still_s < RECOVERY_LISTEN_S)) {
 		describe(n, report.evidence, out);
 		diagnosis_append(out, "; see \"bcai-gov validator resume\"");
+	} else if (n->recovery.backups.waits) {
+		diagnosis_append(out, WAITS_FOR_LIST);
+		return true;
 	} else if (recovery_holds(n)) {
 		diagnosis_append(
 			out, "this node's data may be old, so it waits a few "
@@ -262,7 +278,6 @@ bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 
 enum err recovery_resume(void *node, struct err_text *text)
 {
-	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
 	struct node *n = node;
 	struct recovery_file *f = &n->recovery.saved;
 	const struct recovery_decision d = recovery_current(n);
@@ -285,12 +300,12 @@ enum err recovery_resume(void *node, struct err_text *text)
 	if (d.records_gap) {
 		backup_begin_series(n->config->data_dir);
 		lost_history_save(n);
+		backup_check_confirm(n);
 	} else {
 		recovery_save(n);
 	}
 	quarantine_review(n, NULL);
-	drive_event(n, &ev);
-	node_update_work(n);
+	recovery_wake(n);
 	return node_stopped_by(n);
 }
 

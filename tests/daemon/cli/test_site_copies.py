@@ -301,7 +301,9 @@ def test_steps_after_a_snapshot(context):
     back_up(site)
     shutil.rmtree(site.folder)
     os.rename(snapshot, site.folder)
-    with site.running():
+    with site.started() as node:
+        wait_until("the node stops signing", 60,
+                   lambda: node.rpc("validator.recovery")["evidence"] == "later-backup")
         assert site("vote", "list", 1).data == []
         (site.home / "offline").touch()
         for _ in range(2):

@@ -187,6 +187,11 @@ def test_return_to_machines_from_snapshots(context):
     absent.start(ready=False)
     wait_until("a quorum less one reports the loss", 60,
                lambda: sum("history was lost" in health(node)[1] for node in copied) >= 2)
+    held = [node for node in copied if "history was lost" in health(node)[1]]
+    assert not any(signs(node) or node.rpc("node.ready")["ready"] for node in held)
+    for node in copied:
+        resume(node, "--yes")
+    wait_until("the validators sign", 60, lambda: all(signs(node) for node in copied))
     pay(copied[0], 25)
     for node in copied:
         assert signs(node) and node.rpc("evidence.list")["evidence"] == []

@@ -12,17 +12,27 @@
 #define FLAG(name) offsetof(struct recovery_facts, name)
 
 /* The signs of lost history come first. */
-#define SIGNS 10U
+#define SIGNS 11U
 static const size_t FLAGS[] = {
-	FLAG(has_later_set),	    FLAG(lacks_blocks),
-	FLAG(has_conflict),	    FLAG(is_log_unknown),
-	FLAG(is_log_outdated),	    FLAG(has_claim),
-	FLAG(has_proven_height),    FLAG(has_later_backup),
-	FLAG(exceeds_tolerance),    FLAG(is_outvoted),
-	FLAG(is_confirmed),	    FLAG(is_declared_sole),
-	FLAG(has_silent_validator), FLAG(has_disconnected_validator),
-	FLAG(has_configured_peer),  FLAG(has_disconnected_peer),
-	FLAG(has_listened),	    FLAG(is_applying),
+	FLAG(has_later_set),
+	FLAG(lacks_blocks),
+	FLAG(has_conflict),
+	FLAG(is_log_unknown),
+	FLAG(is_log_outdated),
+	FLAG(has_claim),
+	FLAG(has_proven_height),
+	FLAG(has_later_backup),
+	FLAG(exceeds_tolerance),
+	FLAG(is_outvoted),
+	FLAG(has_later_copy),
+	FLAG(is_confirmed),
+	FLAG(is_declared_sole),
+	FLAG(has_silent_validator),
+	FLAG(has_disconnected_validator),
+	FLAG(has_configured_peer),
+	FLAG(has_disconnected_peer),
+	FLAG(has_listened),
+	FLAG(is_applying),
 };
 #define FLAG_COUNT (sizeof(FLAGS) / sizeof(FLAGS[0]))
 
@@ -72,11 +82,11 @@ static bool has_first_evidence(struct recovery_facts f,
 		return d.evidence == DOUBT_NO_SIGN_LOG;
 	if (signs && f.lacks_blocks)
 		return d.evidence == DOUBT_LOST_BLOCKS;
-	if (signs && f.has_conflict && (alone || !f.is_log_unknown))
+	if (signs && f.has_conflict)
 		return d.evidence == DOUBT_CONFLICT;
 	if (alone && (f.has_claim || (f.is_log_unknown && f.has_proven_height)))
 		return d.evidence == DOUBT_PEER_AHEAD;
-	if (alone && f.has_later_backup)
+	if ((alone && f.has_later_backup) || (signs && f.has_later_copy))
 		return d.evidence == DOUBT_LATER_BACKUP;
 	if ((signs && f.is_log_unknown) || (alone && f.is_log_outdated))
 		return d.evidence == DOUBT_SIGN_LOG;
@@ -111,7 +121,8 @@ static bool must_wait_alone(const struct recovery_facts *f)
 static bool signs_as_specified(struct recovery_facts f,
 			       struct recovery_decision d)
 {
-	const bool stops = f.has_later_set || f.is_outvoted;
+	const bool stops = f.has_later_set || f.has_conflict ||
+			   f.has_later_copy || f.is_outvoted;
 
 	if (recovery_stops_signing(&f) != stops)
 		return false;

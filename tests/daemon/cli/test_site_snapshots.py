@@ -1,0 +1,62 @@
+"""A site whose machine returns to a snapshot, while its storage has a later backup."""
+
+import pathlib
+import shutil
+
+from lib.basics import wait_until
+from lib.context import Context
+from lib.site_directory import Site, found
+
+
+def back_up(site: Site) -> pathlib.Path:
+    """Make a backup, and return its copy."""
+    done = site("backup", "rotate", site.backups, "--passphrase-file", site.folder / "backup.pass")
+    return pathlib.Path(site.home, "remote", pathlib.Path(done.data["file"]).name)
+
+
+def lose_a_ballot(context: Context) -> tuple[Site, pathlib.Path, pathlib.Path]:
+    """Return the stopped site after the snapshot, and the copies before and after the ballot."""
+    site = found(context)
+    snapshot = site.home / "snapshot"
+    (site.home / "remote").mkdir()
+    site.configure('backup_copy: cp "$1" ../remote\nbackup_list: ls ../remote')
+    with site.running():
+        site.act("proposal", "submit", "--title", "Roof")
+        site("wait", "proposal", 1, "voting")
+        earlier = back_up(site)
+    shutil.copytree(site.folder, snapshot)
+    with site.running():
+        site.act("vote", 1, "against")
+        later = back_up(site)
+    shutil.rmtree(site.folder)
+    shutil.rmtree(site.backups)
+    snapshot.rename(site.folder)
+    return site, earlier, later
+
+
+def test_a_later_backup_stops_signing_until_one_confirmation(context: Context) -> None:
+    """The node names the file. Other nodes' files and old names stop nothing."""
+    site, _, later = lose_a_ballot(context)
+    start = later.name.rsplit("-", 3)[0]
+    later.with_name(f"{start}.backup").touch()
+    later.with_name(f"{start}-00000000-9999-00000000.backup").touch()
+    with site.started() as node:
+        wait_until("the node names the backup", 60, lambda: any(
+            row["name"] == "signing" and not row["ok"] and later.name in row["text"]
+            for row in node.rpc("node.health")["checks"]))
+        assert not node.rpc("node.ready")["ready"]
+        assert site("validator", "resume", "--yes").data["evidence"] == "later-backup"
+        wait_until("the gap is recorded", 60, lambda: site("tally", 1).data.get("restored_ms"))
+    with site.running():
+        site.act("vote", 1, "for")
+
+
+def test_a_deliberate_restore_dismisses_later_backups(context: Context) -> None:
+    """The manual's steps need no confirmation, even for a file with a wrong date."""
+    site, earlier, later = lose_a_ballot(context)
+    later.with_name(f"{later.name[:9]}2999{later.name[13:].rsplit('-', 2)[0]}-9999-00000000.backup").touch()
+    site("restore", earlier, "--replace", "--passphrase-file", site.folder / "backup.pass", "--yes")
+    site("key", "recover-sign-log", "--replace", "--yes")
+    for choice in ("for", "abstain"):
+        with site.running():
+            site.act("vote", 1, choice)
