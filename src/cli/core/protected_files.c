@@ -37,6 +37,7 @@ bool protected_is_node_entry(const char *name)
 					    "anchors.log",
 					    "audit.log",
 					    "backed-up",
+					    "backed-up-keys",
 					    "clock-synchronised",
 					    "backup-check.json",
 					    "backup-state.json",

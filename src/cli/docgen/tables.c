@@ -156,9 +156,12 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	{"stopped",
 	 "Reason why the node stopped itself, kept until the next start"},
 	{"backed-up", "Time of the last backup that was written and verified"},
+	{"backed-up-keys",
+	 "Time of the last such backup that included the keys"},
 	{"clock-synchronised", "Mark that this machine has had a synchronised "
 			       "clock, for clock_jumps: auto"},
-	{"backup.pass", "Passphrase of the backups that setup schedules"},
+	{"backup.pass",
+	 "Passphrase of the backups, unless a command is given another"},
 	{"backup-check.json", "Later backups that backup_list has named, and "
 			      "those that the operator has dismissed"},
 	{"backup-state.json",
@@ -182,7 +185,7 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 		       "position up to which the chain has been read, and "
 		       "records of forged messages"},
 	{"mail", "Settings, address lists and journal of bcai-gov mail; in "
-		 "backups only with --with-keys"},
+		 "backups only together with the keys"},
 	{"admin.sock", "Admin socket, or a link to it while the node runs with "
 		       "the setting socket"},
 	{"before-reset*", "Data directories of earlier networks, which join "
