@@ -187,7 +187,8 @@ def test_mainchain_proof(context):
         "anchor", "prove", str(number), "--height", proof["height"],
         expect=0).data, proof)
     height = anchored(net, main)
-    words = ["anchor", "verify", height, "--endpoint", main.url, "--gateway"]
+    command = ["--data-dir", net.nodes[1].folder, "anchor", "verify", height]
+    words = [*command, "--endpoint", main.url, "--gateway"]
     net.nodes[1].cli(*words, main.gateway, expect=0)
     done = net.nodes[1].cli(*words, main.token)
     if done.code == 0:
@@ -197,7 +198,7 @@ def test_mainchain_proof(context):
     promised(proof, node.cli("chain", "status", expect=0).data[0],
              node.cli("execution", "show", str(number), expect=0).data, latest)
     expect("that none is newer", int(latest["height"]) >= int(height), True)
-    shown = net.nodes[1].cli("anchor", "verify", height, expect=0).data
+    shown = net.nodes[1].cli(*command, expect=0).data
     expect("valid", shown["valid"], True)
     words = main.cast("call", main.gateway,
                       "anchored(uint64)(bytes32,bytes32,bytes32)", height)

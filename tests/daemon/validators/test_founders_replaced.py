@@ -276,7 +276,8 @@ def test_outlives_its_founders(context):
     wait_until("the last epoch is anchored", 60,
                lambda: last in anchored_on_chain(others[3]), 1)
     for height in anchored_on_chain(others[3]).values():
-        shown = others[3].cli("anchor", "verify", height, expect=0).data
+        shown = others[3].cli("--data-dir", others[3].folder, "anchor", "verify", height,
+                              expect=0).data
         expect(f"the anchor of {height}", shown["valid"], True)
     print(f"{last} epoch transitions, {len(work.acknowledged)} ballots")
     nobody_signed_another(net)
