@@ -433,9 +433,12 @@ static void check_reported_gaps(unsigned members)
 			continue;
 
 		const struct recovery_file *f = &h->node->recovery.saved;
+		struct history_gap gap = {f->gap_from_ms, f->gap_until_ms};
 
-		REQUIRE(f->gap_from_ms <= oracle.lost.from_ms &&
-				f->gap_until_ms >= oracle.lost.until_ms,
+		/* A stale sign log adds a second gap. */
+		gap_notice_extend(h->node, &gap);
+		REQUIRE(gap.from_ms <= oracle.lost.from_ms &&
+				gap.until_ms >= oracle.lost.until_ms,
 			"history: the gap of %s does not cover the lost blocks",
 			h->name);
 	}
