@@ -243,6 +243,9 @@ def check_offline(app: App, page: pathlib.Path) -> None:
     app.axe()
     page.write_text(page.read_text("utf-8").replace(b"\3Dev".hex(), b"\3Eve".hex()), "utf-8")
     app.driver.refresh()
+    app.wait_text("This receipt is not valid", "#verdict")
+    page.write_text(page.read_text("utf-8").replace('"proposals":', '"omitted":'), "utf-8")
+    app.driver.refresh()
     app.wait_text("#1: 2\n#4: 1", "#content")
 
 
