@@ -191,7 +191,7 @@ groups:
           severity: warning
         annotations:
           summary: "This machine's clock differs from the validators' median by {{ $value | humanizeDuration }}."
-          description: "A single wrong clock does not affect any vote. Transactions that take their time from this node may be rejected as expired."
+          description: "A single wrong clock does not affect any vote, because the node uses the validators' median time instead."
           first_command: "bcai-gov health"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#clockoff"
 
@@ -482,6 +482,30 @@ groups:
           description: "The treasury and the voters' stake are at risk. Deposits are refused."
           first_command: "bcai-gov chain status"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#chainkeysstolen"
+
+      - alert: AnchorContradicted
+        expr: |-
+          bcai_anchor_contradicted > 0
+        for: 0s
+        labels:
+          severity: critical
+        annotations:
+          summary: "This node's history contradicts an anchor on the main chain."
+          description: "Ballots and results may have been removed or replaced."
+          first_command: "bcai-gov anchor verify"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#anchorcontradicted"
+
+      - alert: AnchorOverdue
+        expr: |-
+          bcai_anchor_overdue > 0
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: "An anchor has not reached the main chain for more than an hour."
+          description: "Voting continues, but a rollback of the latest results would leave no evidence on the main chain."
+          first_command: "bcai-gov anchor list"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#anchoroverdue"
 
       - alert: GatewayFrozen
         expr: |-
