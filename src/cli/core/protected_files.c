@@ -42,6 +42,7 @@ bool protected_is_node_entry(const char *name)
 					    "backup-check.json",
 					    "backup-state.json",
 					    "backup.pass",
+					    "backup.pass.not-copied",
 					    "before-wipe",
 					    "before-wipe-[0-9]",
 					    "before-wipe-[0-9][0-9]",

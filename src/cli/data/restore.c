@@ -225,15 +225,22 @@ static enum err check_place(struct cli *cli, struct checked_backup *b,
 		e = read_key(cli->data_dir, &key, text);
 
 	/* In a rollback, operators restore the backup of another node. */
+	const bool is_foreign = !public_key_equal(&key, &b->file->about.node) &&
+				!wants(cli, "rehearse");
 	const bool wants_keys =
 		!wants(cli, "without-keys") &&
-		(public_key_equal(&key, &b->file->about.node) ||
-		 backup_passphrase_is_given(cli) || wants(cli, "rehearse"));
+		(!is_foreign || backup_passphrase_is_given(cli));
 
 	if (!e && wants_keys && backup_file_has_keys(b->file))
 		e = checked_backup_unlock(b, cli, text);
-	if (e == ERR_KEY_PASSPHRASE && b->access.is_code)
+	/* The passphrase may be that of this directory's own key. */
+	if (e == ERR_KEY_PASSPHRASE && (b->access.is_code || is_foreign))
 		e = ERR_OK;
+	if (e == ERR_KEY_PASSPHRASE)
+		return err_set(text, e,
+			       "the passphrase does not open the keys in the "
+			       "backup; use --without-keys to restore only the "
+			       "data");
 	if (e == ERR_KEY_NO_PASSPHRASE)
 		return err_set(text, e,
 			       "the backup contains encrypted keys; use "
@@ -339,6 +346,27 @@ static char *rehearsal_config(const struct cli *cli, struct bytes original)
 	return result;
 }
 
+/* A secret that was given to open the backup protects the new key only on
+ * request, because the node would need it at each start. A recovery code never
+ * does. */
+static enum err new_key_passphrase(struct cli *cli,
+				   const struct checked_backup *b,
+				   struct passphrase **out,
+				   struct err_text *text)
+{
+	if (wants(cli, "encrypt") && b->access.is_code)
+		return passphrase_from_terminal(out, KEY_PROMPT, true, text);
+	if (wants(cli, "encrypt"))
+		return setup_passphrase(cli, out, KEY_PROMPT, text);
+	if (wants(cli, "rehearse"))
+		return ERR_OK;
+	if (!b->access.passphrase)
+		return setup_passphrase(cli, out, KEY_PROMPT, text);
+	cli_note(cli, "the new node key is not encrypted; to encrypt it, run "
+		      "`key passwd node`");
+	return ERR_OK;
+}
+
 static enum err unpack(struct cli *cli, const struct restore_order *order,
 		       struct err_text *text)
 {
@@ -356,14 +384,8 @@ static enum err unpack(struct cli *cli, const struct restore_order *order,
 	struct fill fill = {.dir = dir, .file = order->ledger->file};
 	enum err e = ERR_OK;
 
-	/* A recovery code must not become the passphrase of a key, and neither
-	 * must the backup's passphrase become that of a throwaway key. */
-	if (needs_key && b->access.is_code && wants(cli, "encrypt"))
-		e = passphrase_from_terminal(&passphrase, KEY_PROMPT, true,
-					     text);
-	else if (needs_key && !b->access.is_code &&
-		 (!rehearses || wants(cli, "encrypt")))
-		e = setup_passphrase(cli, &passphrase, KEY_PROMPT, text);
+	if (needs_key)
+		e = new_key_passphrase(cli, b, &passphrase, text);
 	if (!e)
 		e = prove_and_fill(cli, order->ledger, &fill, text);
 	if (!e && order->ledger != b)

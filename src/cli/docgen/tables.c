@@ -162,6 +162,9 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 			       "clock, for clock_jumps: auto"},
 	{"backup.pass",
 	 "Passphrase of the backups, unless a command is given another"},
+	{"backup.pass.not-copied",
+	 "Mark that the package's timer has created backup.pass; delete the "
+	 "mark once another machine has a copy of the passphrase"},
 	{"backup-check.json", "Later backups that backup_list has named, and "
 			      "those that the operator has dismissed"},
 	{"backup-state.json",

@@ -11,6 +11,7 @@
 #include "config/config.h"
 #include "config/config_file.h"
 #include "crypto/keystore.h"
+#include "crypto/recovery_code.h"
 #include "storage/signlog.h"
 
 #include <stdio.h>
@@ -18,6 +19,31 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+/* With --successor-of, the given passphrase may be a registrar's recovery code.
+ * The node would need it at each start, so the server would store that key. */
+static enum err node_passphrase(struct cli *cli, struct passphrase **out,
+				struct err_text *text)
+{
+	static const char PROMPT[] = "Passphrase for the node's key: ";
+	const enum err e = setup_passphrase(cli, out, PROMPT, text);
+
+	if (e || !*out || !cli_takes(cli, "successor-of") ||
+	    !cli_option(cli, "successor-of"))
+		return e;
+
+	struct secret_key *code = recovery_code_key(*out);
+
+	if (!code)
+		return ERR_OK;
+	secret_key_free(&code);
+	passphrase_free(out);
+	if (cli_flag(cli, "encrypt"))
+		return passphrase_from_terminal(out, PROMPT, true, text);
+	cli_note(cli, "the new node key is not encrypted, because the "
+		      "passphrase is a recovery code");
+	return ERR_OK;
+}
 
 enum err data_dir_key(struct cli *cli, struct public_key *out, bool *made,
 		      struct err_text *text)
@@ -34,8 +60,7 @@ enum err data_dir_key(struct cli *cli, struct public_key *out, bool *made,
 	*out = info.public_key;
 	if (e != ERR_KEY_UNKNOWN)
 		return e;
-	e = setup_passphrase(cli, &passphrase,
-			     "Passphrase for the node's key: ", text);
+	e = node_passphrase(cli, &passphrase, text);
 	if (!e) {
 		key = secret_key_new();
 		*out = *secret_key_public(key);

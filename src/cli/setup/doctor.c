@@ -8,10 +8,12 @@
 #include "base/protocol.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/data/backup_access.h"
 #include "cli/data/backup_state.h"
 #include "cli/mail/admin_alerts.h"
 #include "cli/server/checks.h"
 #include "cli/server/public_url.h"
+#include "cli/server/site.h"
 #include "cli/setup/daemon.h"
 #include "cli/validator/key_rotate.h"
 #include "cli/validator/key_token.h"
@@ -477,10 +479,60 @@ static void check_owner(struct cli *cli, json_t *list, const json_t *status)
 
 /* A network of fewer validators halts if it loses one key. */
 #define VALIDATORS_WITH_SPARE 4u
+/* The backup units create this file together with the first passphrase. */
+#define NOT_COPIED_FILE BACKUP_PASSPHRASE_FILE ".not-copied"
+
+/* Whether a sole validator's backups are encrypted, and sealed to no key but
+ * its own. */
+static bool is_only_recipient(struct cli *cli)
+{
+	struct config_set *set = site_config(cli->data_dir);
+	const bool is_private = config_is_private(config_get(set));
+	json_auto_t *result = NULL;
+	struct admin_error error;
+
+	config_free(&set);
+	return is_private &&
+	       !cli_ask(cli, "registrars.get", NULL, &result, &error) &&
+	       json_array_size(json_object_get(result, "members")) == 0;
+}
+
+/* A halted network has a successor, but a ledger that nobody can decrypt is
+ * lost, so only that case fails. */
+static void check_backup_keys(struct cli *cli, json_t *list,
+			      uint64_t validators)
+{
+	const bool is_uncopied = file_is_there(cli->data_dir, NOT_COPIED_FILE);
+	char cause[FILE_PATH_BYTES + 200];
+
+	if (validators < VALIDATORS_WITH_SPARE &&
+	    !backup_state_has_keys(cli->data_dir))
+		snprintf(cause, sizeof(cause),
+			 "the network cannot continue without this validator's "
+			 "key, and no recorded backup includes it; run backup "
+			 "create FILE --with-keys");
+	else if (is_uncopied)
+		snprintf(cause, sizeof(cause),
+			 "the keys in the backups need a passphrase that the "
+			 "timer has created on this machine; copy "
+			 "%s/" BACKUP_PASSPHRASE_FILE " to another machine, "
+			 "and then delete " NOT_COPIED_FILE " beside it",
+			 cli->data_dir);
+	else
+		return;
+	if (validators == 1 && is_only_recipient(cli))
+		add_finding(list, "backup", false,
+			    "the ledger could be lost with this machine, "
+			    "because the backups are encrypted, and no "
+			    "registrar or other validator can open them; %s",
+			    cause);
+	else
+		add_finding_warning(list, "backup", "%s", cause);
+}
 
 /* The alert BackupOld waits two days, which is too long for the only copy, and
  * it counts backups without keys. */
-static void check_first_backup(const struct cli *cli, json_t *list,
+static void check_first_backup(struct cli *cli, json_t *list,
 			       const json_t *status)
 {
 	const uint64_t validators = json_get_number(status, "validators");
@@ -500,13 +552,8 @@ static void check_first_backup(const struct cli *cli, json_t *list,
 				? "it has not been backed up since its restore"
 				: "this data directory has never been backed "
 				  "up");
-	else if (has_backup && validators < VALIDATORS_WITH_SPARE &&
-		 !backup_state_has_keys(cli->data_dir))
-		add_finding_warning(
-			list, "backup",
-			"the network cannot continue without this validator's "
-			"key, and no recorded backup includes it; run backup "
-			"create FILE --with-keys");
+	else if (has_backup)
+		check_backup_keys(cli, list, validators);
 }
 
 static const char *exit_advice(const struct cli *cli,

@@ -146,6 +146,12 @@ def test_retired_lacking(context):
     join(net, folder)
     node.stop()
     expect("after the join", checked(net, folder), (0, 3))
+    backup = os.path.join(context.folder, "backup")
+    net.cli("--data-dir", folder, "backup", "create", backup, expect=0)
+    net.cli("backup", "verify", backup, expect=0)
+    expect("the verdict of --full",
+           net.cli("backup", "verify", backup, "--full", expect=6).data["error"]["name"],
+           "not_proven")
     expect("the keys", sorted(closed.retired_keys(closed.records_of(stores.read(folder)))),
            [kind + b"\0\0\0\1" for kind in (b"R", b"X", b"Y")])
     with Daemon(context, folder) as guest:

@@ -19,6 +19,7 @@ import pytest
 from lib.backups import at
 from lib.basics import wait_until
 from lib.context import Context
+from lib.inputs import FIRST_ACCOUNT
 from lib.network import refuses
 from lib.one_server import DOMAIN
 from lib.raw_peer import SEED_OFFSET, sodium
@@ -155,6 +156,10 @@ def test_private_backup_is_unreadable_and_recoverable(context: Context) -> None:
         wait_until("the node responds", 120, lambda: node.rpc("node.status"))
         assert REASON in heir("vote", "list", 1).out
 
+    successor = Site(context, "successor")
+    successor("init", "--chain-id", "second", "--successor-of", copy, *code)
+    assert not successor("key", "show", "node").data["encrypted"]
+
 
 def test_damaged_encrypted_backup_is_refused(context: Context) -> None:
     """Damage in any part is a failed check, and never a wrong passphrase."""
@@ -182,7 +187,9 @@ def test_validators_share_a_backup(context: Context) -> None:
     made = at(net, first.folder)("backup", "create", str(backup), environment={"BCAI_GOV_PASSPHRASE": "of one"})
     assert made.data["has_keys"] and made.data["encrypted"]
     second.stop()
-    assert at(net, second.folder)("restore", str(backup), "--replace").data["node_id"] == second.node_id
+    for own in "", "of the second key":
+        assert at(net, second.folder)("restore", str(backup), "--replace",
+                                      environment={"BCAI_GOV_PASSPHRASE": own}).data["node_id"] == second.node_id
 
 
 def test_running_settings_make_a_backup_private(context: Context) -> None:
@@ -214,7 +221,51 @@ def test_doctor_counts_only_a_backup_with_keys(context: Context) -> None:
         assert "no recorded backup includes it" in findings()
         assert site("backup", "create", site.home / "full").data["has_keys"]
         assert findings() == ""
-    Site(context, "new")("backup", "verify", site.home / "ledger", "--passphrase-file", site.folder / "backup.pass")
+        (site.folder / "backup.pass.not-copied").touch()
+        assert "delete backup.pass.not-copied" in findings() and not site.failures("backup")
+
+    # The passphrase opens the ledger, but does not become that of the new node key.
+    new = Site(context, "new")
+    new("restore", site.home / "ledger", "--passphrase-file", site.folder / "backup.pass")
+    assert not new("key", "show", "node").data["encrypted"]
+    new("key", "passwd", "node", "--new-passphrase-file", secret(site, "own", "of the key")[1])
+    assert new("key", "show", "node").data["encrypted"]
+
+
+def test_doctor_fails_a_site_without_keys(context: Context) -> None:
+    """A site's backup counts only once one has included the keys."""
+    site, failure = found(context), "no recorded backup includes the keys"
+    with site.running():
+        site("backup", "rotate", site.backups, "--without-keys")
+    assert failure in site.failures("backup")
+    site("backup", "create", site.home / "full", "--with-keys")
+    assert failure not in site.failures("backup")
+
+
+def test_doctor_fails_if_only_the_node_opens_its_backup(context: Context) -> None:
+    """A private sole validator without a registrar fails until another machine could restore it."""
+    site, new = Site(context), Site(context, "new")
+    site("init", "--chain-id", "alone", "--preset", "tokens", *FIRST_ACCOUNT)
+    config = site.folder / "config.yaml"
+    config.write_text("")
+    passphrase = secret(site, "passphrase", "of the backup")
+    full, newer = site.home / "full", site.home / "newer"
+    with site.running():
+        site("backup", "create", site.home / "public")
+        assert not site.failures("backup")
+        site.configure("http.access: members")
+        assert "only this node's key" in site("backup", "create", site.home / "private").err
+        assert "run backup create FILE --with-keys" in site.failures("backup")
+        site("backup", "create", full, "--with-keys", *passphrase)
+        assert not site.failures("backup")
+        (site.folder / "backup.pass.not-copied").touch()
+        assert "to another machine" in site.failures("backup")
+        site("backup", "create", newer)
+    refuses(new, [(("restore", str(newer)), NO_SECRET, "the backup is encrypted")])
+    new("restore", full, *passphrase)
+    refuses(new, [(("restore", str(full), "--replace", *secret(site, "typo", "guess")), NO_SECRET, "--without-keys")])
+    restored = new("restore", newer, "--replace").data
+    assert restored["node_id"] == restored["made_by"]
 
 
 def test_package_creates_a_first_passphrase(context: Context) -> None:
@@ -229,6 +280,7 @@ def test_package_creates_a_first_passphrase(context: Context) -> None:
             (folder / name).write_text(text)
             subprocess.run(["/bin/sh", "-c", match[1].replace("/var/lib/bcai-gov", str(folder))], check=True)
             assert sum(path.stat().st_size for path in folder.glob("backup.pass")) == size
+            assert (folder / "backup.pass.not-copied").exists() == (size == 33)
             shutil.rmtree(folder)
 
 
