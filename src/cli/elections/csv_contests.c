@@ -6,6 +6,14 @@
 #define RACE_SEPARATOR "!!" /* of BetterVoting */
 #define NAME_SHOWN_MAX 60
 
+/* These are common within names too, so only two groups of columns show that
+ * they end a contest's name. A slash before a digit is part of a date. */
+static bool is_weak_separator(const char *at)
+{
+	return *at == '_' || *at == '(' ||
+	       (*at == '/' && !isdigit((unsigned char)at[1]));
+}
+
 /* The length of the separator that `at` begins with, or 0. A colon before a
  * digit is part of a time. */
 static size_t separator_size(const char *at)
@@ -30,8 +38,8 @@ bool csv_is_of_contest(const char *header, const char *contest)
 
 	const char *next = header + size + strspn(header + size, " ");
 
-	return *next == '[' || separator_size(header + size) > 0 ||
-	       separator_size(next) > 0;
+	return *next == '[' || is_weak_separator(next) ||
+	       separator_size(header + size) > 0 || separator_size(next) > 0;
 }
 
 /* The bracket that encloses the option at the end of a header, or NULL. */
@@ -107,6 +115,45 @@ static bool check_column(const struct csv_table *t, const char *header)
 	return true;
 }
 
+/* The weak separator after which `header` shares its beginning with some of the
+ * other columns, but not with all; or NULL. */
+static const char *group_end(const struct csv_table *t, const char *header)
+{
+	for (const char *at = header; *at; at++) {
+		if (at == header || !is_weak_separator(at))
+			continue;
+
+		const unsigned count = count_beginning_with(
+			t, header, (size_t)(at - header) + 1);
+
+		if (count < t->roles[ROLE_VOTES])
+			return count > 1 ? at : NULL;
+	}
+	return NULL;
+}
+
+static bool check_groups(const struct csv_table *t)
+{
+	const char *first = NULL;
+	const char *end = NULL;
+
+	for (unsigned i = 0; i < t->width; i++) {
+		const char *header = t->columns[i].header;
+		const char *at = t->columns[i].role == ROLE_VOTES
+					 ? group_end(t, header)
+					 : NULL;
+
+		if (at && !first) {
+			first = header;
+			end = at;
+		}
+		if (at &&
+		    strncmp(header, first, (size_t)(end - first) + 1) != 0)
+			return refuse(t, first, end);
+	}
+	return true;
+}
+
 /* The length of the contest's name with its separator, or 0. Other separators
  * than those of export tools can be part of a name, so they need --column. */
 static size_t contest_size(const struct csv_table *t, const char *header)
@@ -130,6 +177,12 @@ static size_t contest_size(const struct csv_table *t, const char *header)
 
 		if (separator_size(at) == 0)
 			at += strspn(at, " ");
+		/* "Chair (Ann)" keeps its name, like any other "Ann (Green)".
+		 */
+		if (*at == '(')
+			return 0;
+		if (is_weak_separator(at))
+			return (size_t)(at - header) + 1;
 		return (size_t)(at - header) + separator_size(at);
 	}
 	return 0;
@@ -172,6 +225,8 @@ bool csv_take_contest(struct csv_table *t)
 			return false;
 		first = first ? first : header;
 	}
+	if (!check_groups(t))
+		return false;
 	if (first)
 		remove_contest(t, first);
 	return true;

@@ -73,6 +73,19 @@ def test_count_several_contests(context: Any, form: str) -> None:
     assert list(totals(count(context, table, f"approval {declared}"))) == columns
 
 
+@pytest.mark.parametrize("form", ["{}_{}", "{}/{}", "{} ({})"])
+def test_count_groups_of_columns(context: Any, form: str) -> None:
+    """A character that is common in names marks contests only if it gives two groups of columns."""
+    columns = [form.format(*pair) for pair in (("Chair", "Ann"), ("Chair", "Bo"), ("Treasurer", "Cy"), ("Treasurer", "Di"))]
+    table = ",".join(columns) + "\nx,,,x\nx,,,x\n,x,x,\n"
+    refused(context, [(table, "approval", '--column "Chair"')])
+    assert totals(count(context, table, "approval --column Treasurer")) == dict(
+        zip(columns[2:] if "(" in form else ["Cy", "Di"], "12", strict=True))
+    for names in columns[:3], ["1/5", "1/6", "2/1", "2/2"]:
+        ballots = "".join(f"\nv{i}," + ",".join("x" * len(names)) for i in (1, 2))
+        assert list(totals(count(context, ",".join(["voter", *names]) + ballots, "approval"))) == names
+
+
 def test_count_labels_and_remarks(context: Any) -> None:
     """A party or a time is no contest, and a column of remarks is ignored with a note."""
     for names in ["Ann - Green", "Bo - Green", "Cy: Red"], ["Mon 10:00", "Mon 10:30", "Tue 9:00"]:
