@@ -225,6 +225,22 @@ bool recorded_ballot(struct ballot_record *out,
 	return value.data && !ballot_record_read(out, value);
 }
 
+bool recorded_carried(struct power *out, const struct recorded_vote *record,
+		      uint32_t voter)
+{
+	struct governance_key key;
+
+	governance_key_carried(&key, record->proposal->number, voter);
+
+	const struct bytes value =
+		records_get(record->closed, (struct bytes){key.data, key.size});
+
+	if (value.data && !carried_record_read(out, value))
+		return true;
+	*out = (struct power){0};
+	return false;
+}
+
 /* No record names a key that is pending, or whose replacement was stopped. Such
  * a key casts only its own account's ballot. */
 static uint32_t find_pending_voter(const struct comparison *c,

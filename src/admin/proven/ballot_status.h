@@ -41,6 +41,9 @@ json_t *recorded_name(struct proven *s, const struct proposal *p,
 		      uint32_t account);
 bool recorded_ballot(struct ballot_record *out,
 		     const struct recorded_vote *record, uint32_t voter);
+/* Returns false, and zeroes *out, unless the voter has a valid C record. */
+bool recorded_carried(struct power *out, const struct recorded_vote *record,
+		      uint32_t voter);
 /* Compares the ciphertext, or else the choice, the marks and the reason. */
 bool ballot_has_contents(const struct ballot *b,
 			 const struct ballot_record *held);

@@ -23,22 +23,6 @@ const struct counted_member *counted_member(const struct counted_members *all,
 	return bsearch(&key, all->list, all->count, sizeof(key), by_index);
 }
 
-static struct power carried_by(const struct recorded_vote *record,
-			       uint32_t voter)
-{
-	struct power carried = {0};
-	struct governance_key key;
-
-	governance_key_carried(&key, record->proposal->number, voter);
-
-	const struct bytes value =
-		records_get(record->closed, (struct bytes){key.data, key.size});
-
-	if (!value.data || carried_record_read(&carried, value))
-		return (struct power){0};
-	return carried;
-}
-
 static void add_voter(struct counted_members *all,
 		      const struct recorded_vote *record, uint32_t voter)
 {
@@ -52,7 +36,7 @@ static void add_voter(struct counted_members *all,
 	m->index = voter;
 	m->proxy = signer == voter ? NO_ACCOUNT : signer;
 	m->has_ballot = true;
-	m->carried = carried_by(record, voter);
+	recorded_carried(&m->carried, record, voter);
 	all->count++;
 }
 
@@ -61,10 +45,12 @@ static void add_principal(struct counted_members *all,
 			  const struct proxy *row)
 {
 	struct counted_member m = {row->principal, row->holder};
+	struct power carried;
 
 	if (!recorded_ballot(&m.ballot, record, row->principal) &&
 	    recorded_ballot(&m.ballot, record, row->holder) &&
-	    carried_by(record, row->holder).tokens > 0)
+	    recorded_carried(&carried, record, row->holder) &&
+	    carried.tokens > 0)
 		all->list[all->count++] = m;
 }
 

@@ -77,26 +77,13 @@ static const char *check_ballot(struct relations *r, uint32_t voter)
 		       : TOO_MANY_VOTES;
 }
 
-static bool read_carried(struct power *out, const struct relations *r,
-			 uint32_t voter)
-{
-	struct governance_key key;
-
-	governance_key_carried(&key, r->vote.proposal->number, voter);
-
-	const struct bytes value =
-		records_get(r->vote.closed, (struct bytes){key.data, key.size});
-
-	return value.data && !carried_record_read(out, value);
-}
-
 static const char *check_carried(struct relations *r, uint32_t voter)
 {
 	const struct proposal *p = r->vote.proposal;
 	struct ballot_record b;
 	struct power carried;
 
-	if (!read_carried(&carried, r, voter))
+	if (!recorded_carried(&carried, &r->vote, voter))
 		return INVALID_BALLOT;
 	if (!recorded_ballot(&b, &r->vote, voter))
 		return "an account carries delegated votes, but has no ballot";
@@ -154,7 +141,7 @@ static bool fits_ballots(const struct relations *r, const struct proxy *proxy,
 		return ballot_record_signer(&b, proxy->principal) ==
 		       proxy->holder;
 	json_put(listed, name.text, json_count(count));
-	return read_carried(&carried, r, proxy->holder) &&
+	return recorded_carried(&carried, &r->vote, proxy->holder) &&
 	       count <= carried.tokens;
 }
 

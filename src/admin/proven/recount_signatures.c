@@ -348,15 +348,9 @@ static enum verdict check_path(struct check *c, const json_t *row,
 
 static uint64_t carried_by(const struct recorded_vote *record, uint32_t voter)
 {
-	struct governance_key key;
 	struct power carried;
 
-	governance_key_carried(&key, record->proposal->number, voter);
-
-	const struct bytes value = find(record->closed, &key);
-
-	if (!value.data || carried_record_read(&carried, value))
-		return 0;
+	recorded_carried(&carried, record, voter);
 	/* Forged amounts must not make the sum overflow to zero. */
 	return carried.tokens < LIMIT_ACCOUNTS ? carried.tokens
 					       : LIMIT_ACCOUNTS;

@@ -1,9 +1,8 @@
 #include "cli/proof/receipt_record.h"
 
-#include "admin/proven/recount.h"
-#include "cli/core/epochs.h"
 #include "cli/governance/hidden_record.h"
 #include "cli/governance/record_download.h"
+#include "cli/governance/record_source.h"
 #include "cli/governance/signature_report.h"
 #include "cli/proof/receipt_live.h"
 #include "cli/remote/remote.h"
@@ -41,7 +40,6 @@ enum err receipt_record_compare(struct cli *cli, json_t *o,
 				struct err_text *text)
 {
 	struct hidden_record *hidden = hidden_record_new(cli);
-	struct epoch_proofs epochs = {NULL, 0};
 	json_t *file = NULL;
 	json_t *tally = NULL;
 	enum err e = record_read_file(&file, cli_option(cli, "record"), text);
@@ -52,11 +50,9 @@ enum err receipt_record_compare(struct cli *cli, json_t *o,
 		e = err_set(
 			text, ERR_CHECK_FAILED,
 			"the receipt has no ballot on the record's proposal");
-	if (!e && epochs_read(&epochs, json_object_get(file, "epochs"), text))
-		e = ERR_CHECK_FAILED;
 	if (!e)
-		e = recount_record(&tally, &hidden->bulletin, file, &epochs,
-				   &subject, text);
+		e = record_recount(&tally, &hidden->bulletin, file, &subject,
+				   text);
 	if (!e) {
 		json_object_set(o, "record_height",
 				json_object_get(tally, "checkpoint_height"));
@@ -68,7 +64,6 @@ enum err receipt_record_compare(struct cli *cli, json_t *o,
 				json_object_get(tally, "binding"));
 	}
 	hidden_record_free(hidden);
-	epochs_free(&epochs);
 	json_decref(tally);
 	json_decref(file);
 	return e;
