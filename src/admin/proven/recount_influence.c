@@ -126,9 +126,9 @@ static void set_removed(const struct doubt *d, bool is_removed)
 }
 
 /* Remove or restore as many doubted votes with these choices as possible.
- * Returns their number. */
-static uint32_t set_choices_removed(const struct trial *t, unsigned choices,
-				    bool is_removed)
+ */
+static void set_choices_removed(const struct trial *t, unsigned choices,
+				bool is_removed)
 {
 	uint32_t count = 0;
 
@@ -138,7 +138,6 @@ static uint32_t set_choices_removed(const struct trial *t, unsigned choices,
 			count++;
 		}
 	}
-	return count;
 }
 
 static struct power counted_carried(const struct proposal *p,
@@ -205,6 +204,32 @@ static bool could_fail(struct trial *t)
 			short_vote_quorum(p, (uint64_t)least.base));
 }
 
+static uint64_t less(uint64_t total, uint64_t part)
+{
+	return total > part ? total - part : 0;
+}
+
+/* The total voting power, less that of the doubted votes with these choices. */
+static struct power total_without(const struct trial *t, unsigned choices)
+{
+	struct power total = t->proposal.total.power;
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < t->doubt_count && count < t->limit; i++) {
+		const struct doubt *d = &t->doubts[i];
+		const struct power own =
+			d->is_carried ? heads(1) : d->ballot->own;
+
+		if (!(choices & OF_CHOICE(d->ballot->choice)))
+			continue;
+		total = (struct power){less(total.tokens, own.tokens),
+				       less(total.quadratic, own.quadratic),
+				       less(total.reputation, own.reputation)};
+		count++;
+	}
+	return total;
+}
+
 /* Somebody who is no member does not belong to the base either. That helps the
  * quorum only if the vote did not count towards it. */
 static bool could_pass_set(struct trial *t, struct rules set)
@@ -214,14 +239,14 @@ static bool could_pass_set(struct trial *t, struct rules set)
 	const unsigned idle =
 		(set.quorum_counts_abstain ? 0 : OF_CHOICE(CHOICE_ABSTAIN)) |
 		(set.quorum_counts_against ? 0 : OF_CHOICE(CHOICE_AGAINST));
-	const uint32_t count = set_choices_removed(t, idle, true);
+	const struct power total = total_without(t, idle);
+	struct tally_result most;
 
-	set_choices_removed(t, idle, false);
-	if (set.mechanism == MECHANISM_HEADS && count < best.base)
-		set.outside_base += count;
+	add_up(t);
 
-	const struct tally_result most = evaluate_without(t, &set, 0);
+	const struct tally tally = tally_at_best(&t->proposal.tally);
 
+	tally_evaluate(&most, &tally, &set, &total);
 	return best.approval_met && most.quorum_met && most.floor_met;
 }
 

@@ -403,8 +403,9 @@ static const struct {
 			 "participation.voted,participation.eligible,"
 			 "stake_maturing,power_unknown"},
 	{CLI_VOTE_REPORT,
-	 "index,account,name,signing_key,by_proxy,proxy,proxy_name,"
-	 "weight,delegated,vote,listed,list_line,list_name"},
+	 "section,index,account,name,signing_key,by_proxy,proxy,proxy_name,"
+	 "weight,delegated,vote,listed,list_line,list_name,"
+	 "round,total,outcome,text"},
 	{CLI_VOTE_ANONYMOUS, "proposal,position,choice,marks,spoiled"},
 	{CLI_VOTE_LIST, "account,name,choice,weight,stake,reputation,height,"
 			"position,nonce,changes,reason,proposal,delegated,"

@@ -347,6 +347,14 @@ static void vote_row(struct table *t, const char *name, const char *votes,
 	table_cell(t, state);
 }
 
+static const char *outcome_in(const json_t *result, const json_t *round,
+			      size_t option)
+{
+	if (result_lists(round, "elected", option))
+		return length(result, "winners") ? "elected" : "in the lead";
+	return result_lists(round, "excluded", option) ? "excluded" : "";
+}
+
 /* `gone` marks the options that were withdrawn or excluded earlier. */
 static void show_votes(const json_t *result, const json_t *round,
 		       const bool *gone)
@@ -358,13 +366,7 @@ static void show_votes(const json_t *result, const json_t *round,
 		if (!gone[i])
 			vote_row(t, result_label(result, i),
 				 weight(result, item(round, "votes", i)),
-				 result_lists(round, "elected", i)
-					 ? (length(result, "winners")
-						    ? "elected"
-						    : "in the lead")
-				 : result_lists(round, "excluded", i)
-					 ? "excluded"
-					 : "");
+				 outcome_in(result, round, i));
 	}
 	vote_row(t, "exhausted",
 		 weight(result, json_object_get(round, "exhausted")), "");
@@ -591,6 +593,31 @@ json_t *result_rows(const json_t *result)
 				 in_units(result, item(result, "totals", i),
 					  false));
 		json_push(rows, row);
+	}
+	return rows;
+}
+
+json_t *result_round_rows(const json_t *result)
+{
+	json_t *rows = json_array();
+
+	for (size_t r = 0; r < length(result, "rounds"); r++) {
+		const json_t *round = item(result, "rounds", r);
+
+		for (size_t i = 0; i < length(round, "votes"); i++) {
+			const json_t *option = item(result, "options", i);
+			json_t *row = json_object();
+
+			json_put(row, "round", json_count(r + 1));
+			json_put(row, "name",
+				 json_cstring(json_get_text(option, "name")));
+			json_put(row, "total",
+				 in_units(result, item(round, "votes", i),
+					  false));
+			json_put(row, "outcome",
+				 json_string(outcome_in(result, round, i)));
+			json_push(rows, row);
+		}
 	}
 	return rows;
 }

@@ -10,6 +10,8 @@
 void result_show(struct cli *cli, const json_t *result);
 /* One row for each option, for CSV and TSV. */
 json_t *result_rows(const json_t *result);
+/* One row for each option in each round that has votes. */
+json_t *result_round_rows(const json_t *result);
 /* Sentences about a tie that the tie order decided, and about a count that
  * reached its work limit. */
 json_t *result_warnings(const json_t *result);

@@ -112,6 +112,20 @@ struct match {
 	size_t places;
 };
 
+/* The members who match one row. */
+struct claims {
+	size_t all;
+	size_t by_key;
+};
+
+/* The signing key wins over weaker matches. But validators can count two of its
+ * signatures for different accounts, by certifying one as a pending key's. */
+static bool is_repeated(struct match m, struct claims claims)
+{
+	return (m.listing == LISTING_KEY ? claims.by_key : claims.all) >
+	       m.places;
+}
+
 static size_t row_in(const json_t *value)
 {
 	uint64_t row = 0;
@@ -191,18 +205,21 @@ void member_list_compare(const void *list, json_t *members)
 	const struct sheet *sheet = ((const struct member_list *)list)->sheet;
 	const size_t count = json_array_size(members);
 	struct match *matches = mem_alloc((count + 1) * sizeof(*matches));
-	size_t *claims = mem_alloc((sheet_rows(sheet) + 1) * sizeof(*claims));
+	struct claims *claims =
+		mem_alloc((sheet_rows(sheet) + 1) * sizeof(*claims));
 
 	for (size_t i = 0; i < count; i++) {
 		matches[i] = match_of(list, json_array_get(members, i));
-		if (matches[i].places > 0)
-			claims[matches[i].row]++;
+		if (matches[i].places == 0)
+			continue;
+		claims[matches[i].row].all++;
+		claims[matches[i].row].by_key +=
+			matches[i].listing == LISTING_KEY;
 	}
 	for (size_t i = 0; i < count; i++) {
 		struct match m = matches[i];
 
-		if (m.places > 0 && m.listing != LISTING_KEY &&
-		    claims[m.row] > m.places)
+		if (m.places > 0 && is_repeated(m, claims[m.row]))
 			m.listing = LISTING_REPEATED;
 		put_match(json_array_get(members, i), list, m);
 	}

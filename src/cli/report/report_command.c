@@ -7,6 +7,7 @@
 #include "cli/governance/record_source.h"
 #include "cli/report/member_list.h"
 #include "cli/report/report_page.h"
+#include "cli/report/report_rows.h"
 #include "cli/report/report_text.h"
 #include "cli/report/ties.h"
 
@@ -181,31 +182,6 @@ static bool put_verdict(const struct cli *cli, json_t *report,
 
 /* --- The command --- */
 
-/* Every row has every column. */
-static json_t *member_rows(const json_t *members)
-{
-	static const char *const FIELDS[] = {
-		"index",  "account",	"name",	     "signing_key", "by_proxy",
-		"proxy",  "proxy_name", "weight",    "delegated",   "vote",
-		"listed", "list_line",	"list_name", "scale"};
-	json_t *rows = json_array();
-
-	for (size_t i = 0; i < json_array_size(members); i++) {
-		json_t *row = json_object();
-
-		for (size_t k = 0; k < sizeof(FIELDS) / sizeof(FIELDS[0]);
-		     k++) {
-			json_t *value = json_object_get(
-				json_array_get(members, i), FIELDS[k]);
-
-			json_object_set(row, FIELDS[k],
-					value ? value : json_null());
-		}
-		json_push(rows, row);
-	}
-	return rows;
-}
-
 static int publish(struct cli *cli, struct opened_record *r)
 {
 	const char *page = cli_option(cli, "html");
@@ -213,20 +189,22 @@ static int publish(struct cli *cli, struct opened_record *r)
 	struct err_text text = {""};
 	struct admin_error error;
 	const bool fails = put_verdict(cli, report, &r->gap, &error);
-	const enum err e =
-		page ? report_page_save(cli, report,
-					json_get_flag(report, "proven"), page,
-					&text)
-		     : ERR_OK;
+	const bool is_table =
+		cli->format == FORMAT_CSV || cli->format == FORMAT_TSV;
+	json_auto_t *rows = NULL;
+	enum err e = page ? report_page_save(cli, report,
+					     json_get_flag(report, "proven"),
+					     page, &text)
+			  : ERR_OK;
 
+	if (!e && is_table)
+		e = report_rows(cli, &rows, report, &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	if (page)
 		json_put(report, "saved_page", json_cstring(page));
 
-	json_t *output = cli->format == FORMAT_CSV || cli->format == FORMAT_TSV
-				 ? member_rows(r->report.members)
-				 : json_incref(report);
+	json_t *output = json_incref(is_table ? rows : report);
 
 	return fails ? verdict_emit_error(cli, output, report_show, &error)
 		     : cli_emit(cli, output, report_show);
@@ -289,6 +267,7 @@ static const struct cli_option OPTIONS[] = {
 };
 
 static const struct cli_field OUTPUT[] = {
+	OUT("section", TEXT),
 	OUT("index", ID),
 	OUT("account", ACCOUNT),
 	OUT("name", TEXT),
@@ -300,6 +279,10 @@ static const struct cli_field OUTPUT[] = {
 	OUT("vote", TEXT),
 	OUT("list_line", ID),
 	OUT("list_name", TEXT),
+	OUT("round", ID),
+	OUT("total", FRACTION),
+	OUT("outcome", TEXT),
+	OUT("text", TEXT),
 	OUT_CSV("scale", COUNT, CSV_OMITTED),
 	/* Only JSON has these fields. */
 	OUT("genesis_hash", ID),
@@ -323,7 +306,8 @@ const struct cli_command COMMAND_VOTE_REPORT = {
 		"does. The report has the text, the result, the rounds and "
 		"ties of an election, every counted member with key and proxy, "
 		"and the rules. In a secret vote it links no choice to a "
-		"member. CSV and TSV output has a row for each counted member. "
+		"member. CSV and TSV output is one table, whose column "
+		"\"section\" names the kind of each row. "
 		"Exits with 6 if the record fails or is not proven, or if the "
 		"list of --members does not confirm a counted member.",
 	.options = OPTIONS,

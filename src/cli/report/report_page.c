@@ -5,12 +5,9 @@
 #include "cli/core/render.h"
 #include "cli/report/report_text.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <unistd.h>
 
 static const char HEAD[] =
 	"<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n"
@@ -50,43 +47,12 @@ static void put_text(FILE *out, const char *text)
 	free(clean);
 }
 
-/* The commands' printers write to standard output, which is redirected while
- * the section runs. Returns NULL after a failure; the caller frees the text. */
-static char *capture(struct cli *cli, const json_t *report,
-		     const struct report_section *s, int file, int original)
-{
-	const bool color = cli->color;
-
-	if (fflush(stdout) != 0 || dup2(file, STDOUT_FILENO) < 0)
-		return NULL;
-	cli->color = false;
-	s->show(cli, report);
-	cli->color = color;
-
-	const off_t size = fflush(stdout) == 0 ? lseek(file, 0, SEEK_CUR) : -1;
-
-	if (dup2(original, STDOUT_FILENO) < 0 || size < 0)
-		return NULL;
-
-	char *text = mem_alloc((size_t)size + 1);
-
-	if (pread(file, text, (size_t)size, 0) == size)
-		return text;
-	free(text);
-	return NULL;
-}
-
 static enum err put_section(FILE *out, struct cli *cli, const json_t *report,
 			    const struct report_section *s,
 			    struct err_text *text)
 {
-	const int file = memfd_create("section", MFD_CLOEXEC);
-	const int original = dup(STDOUT_FILENO);
-	char *shown = file >= 0 && original >= 0
-			      ? capture(cli, report, s, file, original)
-			      : NULL;
-	const enum err e =
-		shown ? ERR_OK : file_fail(text, errno, "compose", "the page");
+	char *shown = NULL;
+	const enum err e = report_section_text(cli, &shown, report, s, text);
 
 	if (shown) {
 		fputs("<pre>\n", out);
@@ -94,10 +60,6 @@ static enum err put_section(FILE *out, struct cli *cli, const json_t *report,
 		fputs("</pre>\n", out);
 	}
 	free(shown);
-	if (file >= 0)
-		close(file);
-	if (original >= 0)
-		close(original);
 	return e;
 }
 

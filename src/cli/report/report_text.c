@@ -1,5 +1,6 @@
 #include "cli/report/report_text.h"
 
+#include "base/arena.h"
 #include "cli/core/choices.h"
 #include "cli/core/render.h"
 #include "cli/elections/result.h"
@@ -8,8 +9,12 @@
 #include "cli/report/member_list.h"
 #include "governance/params.h"
 
+#include <errno.h>
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 static bool counts_heads(const json_t *report)
 {
@@ -259,21 +264,69 @@ static void show_verdict(struct cli *cli, const json_t *report)
 }
 
 const struct report_section REPORT_SECTIONS[] = {
-	{"Proposal", NULL, show_proposal},
-	{"Result", NULL, show_result},
-	{"Count", "count", show_rounds},
-	{"Ties", "ties", show_ties},
-	{"Counted members", NULL, NULL},
-	{"Unidentified votes", "unidentified", show_unnamed},
-	{"Comparison with the member list", "comparison", show_comparison},
-	{"Checks and rules", NULL, show_checks},
-	{"Verdict", NULL, show_verdict},
-	{NULL, NULL, NULL},
+	{"Proposal", "proposal", NULL, show_proposal},
+	{"Result", "result", NULL, show_result},
+	{"Count", "count", "count", show_rounds},
+	{"Ties", "ties", "ties", show_ties},
+	{"Counted members", "member", NULL, NULL},
+	{"Unidentified votes", "unidentified", "unidentified", show_unnamed},
+	{"Comparison with the member list", "comparison", "comparison",
+	 show_comparison},
+	{"Checks and rules", "checks", NULL, show_checks},
+	{"Verdict", "verdict", NULL, show_verdict},
+	{NULL, NULL, NULL, NULL},
 };
 
 bool report_has_section(const json_t *report, const struct report_section *s)
 {
 	return !s->field || json_object_get(report, s->field);
+}
+
+/* The commands' printers write to standard output, which is redirected while
+ * the section runs. Returns NULL after a failure; the caller frees the text. */
+static char *capture(struct cli *cli, const json_t *report,
+		     const struct report_section *s, int file, int original)
+{
+	const bool color = cli->color;
+
+	if (fflush(stdout) != 0 || dup2(file, STDOUT_FILENO) < 0)
+		return NULL;
+	cli->color = false;
+	s->show(cli, report);
+	cli->color = color;
+
+	const off_t size = fflush(stdout) == 0 ? lseek(file, 0, SEEK_CUR) : -1;
+
+	if (dup2(original, STDOUT_FILENO) < 0 || size < 0)
+		return NULL;
+
+	char *text = mem_alloc((size_t)size + 1);
+
+	if (pread(file, text, (size_t)size, 0) == size)
+		return text;
+	free(text);
+	return NULL;
+}
+
+enum err report_section_text(struct cli *cli, char **out, const json_t *report,
+			     const struct report_section *s,
+			     struct err_text *text)
+{
+	const int file = memfd_create("section", MFD_CLOEXEC);
+	const int original = dup(STDOUT_FILENO);
+
+	*out = file >= 0 && original >= 0
+		       ? capture(cli, report, s, file, original)
+		       : NULL;
+
+	const enum err e =
+		*out ? ERR_OK : file_fail(text, errno, "compose", "the report");
+
+	if (file >= 0)
+		close(file);
+	if (original >= 0)
+		close(original);
+	return e;
 }
 
 void report_show(struct cli *cli, const json_t *report)

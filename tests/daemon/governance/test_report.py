@@ -1,5 +1,6 @@
 """The report on a vote, and the commands that read a record in place of a node: SPEC proofs 6.18 and 6.19."""
 
+import collections
 import csv
 import io
 import json
@@ -40,11 +41,19 @@ class Auditor:
     def report(self, *words: str, code: int = 0) -> Any:
         return json.loads(self.text("vote", "report", "#", "-o", "json", *words, code=code))
 
-    def compare(self, *rows: str, code: int = 6) -> Any:
+    def table(self, *words: str, code: int = 0) -> dict[str, list[dict[str, str]]]:
+        """Return the rows of the CSV report, by section."""
+        sections = collections.defaultdict(list)
+        text = self.text("vote", "report", "#", "-o", "csv", *words, code=code)
+        for row in csv.DictReader(io.StringIO(text.lstrip("\ufeff"))):
+            sections[row["section"]].append(row)
+        return sections
+
+    def compare(self, *rows: str, code: int = 6, options: tuple[str, ...] = ()) -> Any:
         """Return the report with a member list of these rows."""
         path = self.folder / "list.csv"
         path.write_text("\n".join(["name,key", *(row if "," in row else f"{row}," for row in rows)]), "utf-8")
-        return self.report("--members", str(path), code=code)
+        return self.report("--members", str(path), *options, code=code)
 
     def could_change(self, *unlisted: str) -> Any:
         names = [member["name"] for member in self.report()["members"] if member["name"] not in unlisted]
@@ -130,6 +139,12 @@ def test_record_replaces_node(context: Context, privacy: str) -> None:
     assert "\nwinners  Lake (option 1)\n" in auditor.text("proposal", "show", "#")
     auditor.text("election", "export", "#", "--file", str(auditor.path), code=3)
 
+    table = auditor.table()
+    assert [(row["name"], float(row["total"])) for row in table["round"] if row["round"] == "1"] == [
+        ("Lake", 3), ("Hills", 1), ("Coast", 1)]
+    assert [row["name"] for row in table["option"] if row["outcome"] == "elected"] == ["Lake"]
+    assert table["verdict"][0]["text"].startswith("PROVEN") and all(table[name] for name in ("proposal", "result", "checks"))
+
     commands = [*lists, ("election", "export"), ("election", "show"), ("proposal", "show"), ("vote", "report")]
     record = json.loads(auditor.path.read_text())
     for change, error in ({"signatures": []}, "not_proven"), ({"closed": record["closed"][1:]}, "check_failed"):
@@ -161,7 +176,17 @@ def test_comparison_with_a_list(context: Context) -> None:
     for unlisted, could in (("p2",), False), (("p3", "p4"), False), (("p0",), True), (("p5", "p2", "p3"), True):
         assert auditor.could_change(*unlisted) is could, unlisted
 
-    record = forge(net, auditor.path)
+    record, twice = forge(net, auditor.path), forge(net, auditor.path)
+    original, index = account_of(twice, "p2")[1:], 40
+    twice.records[b"B" + twice.number + index.to_bytes(4, "big")] = twice.records[b"B" + twice.number + original]
+    twice.file["signatures"] += [row | {"voter": index} for row in twice.file["signatures"]
+                                 if row["voter"] == int.from_bytes(original, "big")]
+    twice.add_up()
+    twice.close()
+    auditor.path.write_text(json.dumps(twice.certified()))
+    report = auditor.compare(*rows, options=("--trust-validators",))
+    assert listings(report).items() >= {"p2": "repeated", None: "repeated", "p3": "key"}.items()
+
     record[account_of(record, "p3")]["name"] = b"P4"
     auditor.path.write_text(json.dumps(record.certified()))
     assert listings(auditor.compare(*keys)).items() >= {"P4": "repeated", "p4": "repeated", "p2": "name"}.items()
@@ -186,7 +211,7 @@ def test_influence_on_an_election(context: Context, privacy: str) -> None:
     if privacy == "secret":
         assert not {"choice", "marks", "vote", "spoiled"} & {field for member in members for field in member}
         assert {ballot["choice"] for ballot in auditor.report()["ballots"]} == {"hidden"}
-        assert "Lake" not in auditor.text("vote", "report", "#", "-o", "csv")
+        assert {row["vote"] for row in auditor.table()["member"]} == {""}
         assert "Lake" not in auditor.text("vote", "report", "#").partition("== Counted members ==")[2].partition("==")[0]
 
 
@@ -215,7 +240,9 @@ def test_names_stay_text(context: Context) -> None:
     record[account_of(record, "p0")]["name"] = name.encode()
     auditor.path.write_text(json.dumps(record.certified()))
     path = auditor.folder / "report.html"
-    row, = csv.DictReader(io.StringIO(auditor.text("vote", "report", "#", "-o", "csv", "--html", str(path))))
+    table = auditor.table("--html", str(path))
+    row, = table["member"]
+    assert [(each["name"], each["weight"]) for each in table["choice"]] == [("for", "1"), ("against", "0"), ("abstain", "0")]
     assert (row["name"], row["vote"]) == (f"'{name}", "for")
     page = Page(path)
     assert title in page.texts and name in page.texts and not page.tags & {"script", "img", "a"}
@@ -234,3 +261,16 @@ def test_weighted_report(context: Context) -> None:
     report = auditor.compare(*rows)
     assert report["error"]["name"] == "not_proven" and report["comparison"]["could_change_outcome"] is None
     assert auditor.compare(rows[1])["comparison"]["could_change_outcome"] is True
+
+
+def test_doubted_stake_leaves_the_base(context: Context) -> None:
+    """Invented stake can defeat a vote through its quorum alone."""
+    net = context.network(validators=1, clock=Clock(context), voters=[("p0", 20000, 0), ("p1", 90000, 0), ("p2", 10, 0)],
+                          params=[*PARAMS, "standard.quorum_bp=4000", "standard.quorum_counts_abstain=0"])
+    number = open_vote(net, "p0", "Motion", "--privacy", "public")
+    cast(net, number, p0="for", p1="abstain", p2="abstain")
+    auditor = Auditor(context, net, number)
+    assert auditor.report()["state"] == "rejected"
+    for unlisted, could in ("p1", True), ("p2", False):
+        rows = [f"{name},{account(net, name)}" for name in ("p0", "p1", "p2") if name != unlisted]
+        assert auditor.compare(*rows)["comparison"]["could_change_outcome"] is could
