@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/network_time.h"
 #include "base/span.h"
 #include "bridge/contract_calls.h"
 #include "bridge/mainchain.h"
@@ -297,7 +298,7 @@ static void begin_pass(struct anchor_watch *w, uint64_t now)
 {
 	anchor_reader_init(&w->reader, &w->log,
 			   w->log.incomplete.text[0] && now >= w->reread_ms);
-	w->began_wall_ms = clock_wall_ms();
+	w->began_wall_ms = network_time_ms();
 	w->confirmed = newest_confirmed(client_governance(w->chain));
 	w->resume_ms = now;
 	w->step = WATCH_READ;
@@ -360,7 +361,7 @@ void anchor_watch_poll(struct bridge_chain *c)
 
 static uint64_t age_ms(uint64_t made_ms)
 {
-	return clock_span_ms(made_ms, clock_wall_ms());
+	return clock_span_ms(made_ms, network_time_ms());
 }
 
 /* Returns true if the description is a warning. */
