@@ -130,6 +130,7 @@ struct sender {
 	uint64_t paused_us;	     /* the end of a pause after `busy`, or 0 */
 	uint64_t final_us;	     /* the last finalisation, or 0 */
 	uint32_t next;		     /* first item never sent */
+	uint32_t oldest;	     /* no item before it is unfinished */
 	uint32_t window;       /* the limit of `flying`; lowered by `busy` */
 	uint32_t flying;       /* sent and unanswered */
 	struct retry *retries; /* a ring, in order of time */
@@ -209,6 +210,16 @@ static bool may_send(const struct sender *s)
 	return s->flying < s->window;
 }
 
+static bool is_within_span(struct sender *s)
+{
+	const struct bulk_item *items = s->bulk->items;
+
+	while (s->oldest < s->next && items[s->oldest].state != BULK_WAITING &&
+	       items[s->oldest].state != BULK_SENT)
+		s->oldest++;
+	return s->run->span == 0 || s->next - s->oldest < s->run->span;
+}
+
 /* Send what is due; returns how long until the next is, in microseconds. */
 static uint64_t send_due(struct sender *s, uint64_t now)
 {
@@ -232,7 +243,7 @@ static uint64_t send_due(struct sender *s, uint64_t now)
 		s->retry_count--;
 		send_item(s, r->item);
 	}
-	while (s->next < s->bulk->count && may_send(s)) {
+	while (s->next < s->bulk->count && may_send(s) && is_within_span(s)) {
 		struct bulk_item *item = &s->bulk->items[s->next];
 
 		item->due_us = now;

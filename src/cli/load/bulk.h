@@ -59,9 +59,10 @@ struct bytes bulk_item_hex(const struct bulk_item *item);
 struct bulk_run {
 	const struct network *net; /* its running validators take turns */
 	const struct cli *cli;
-	const char *what;    /* of the progress bar */
-	uint64_t rate;	     /* a second; 0: as many as go */
-	uint32_t in_flight;  /* most unanswered at a time */
+	const char *what;   /* of the progress bar */
+	uint64_t rate;	    /* a second; 0: as many as go */
+	uint32_t in_flight; /* most unanswered at a time */
+	uint64_t span; /* most items from the oldest unfinished on; 0: any */
 	uint64_t limit_ms;   /* what is unsent by then is dropped; 0: none */
 	uint64_t timeout_ms; /* for the answers after the last was sent */
 	/* Set by bulk_send. */
