@@ -37,6 +37,7 @@ struct remote {
 	struct trust trust;
 	uint64_t until_ms; /* monotonic deadline of the current request */
 	uint64_t outage_since_ms; /* 0 while the node responds */
+	unsigned submissions;	  /* the attempts of the last tx.submit */
 	struct admin_error error;
 	bool caught;	       /* verification failed; no more requests */
 	json_t *closed;	       /* verified records, by proposal */

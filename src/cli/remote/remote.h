@@ -74,6 +74,9 @@ void remote_offer_key(const struct cli *cli, const char *name,
 /* A new copy of a key that is already open, or NULL. */
 struct secret_key *remote_opened_key(const struct cli *cli, const char *name);
 
+/* Whether the last tx.submit was sent more than once. */
+bool remote_was_repeated(const struct remote *r);
+
 /* Whether the site is private, and accepts none of the available keys. */
 bool remote_is_shut_out(struct remote *r);
 

@@ -71,12 +71,19 @@ enum err remote_call(struct remote *r, const char *method, const json_t *params,
 	return e;
 }
 
+bool remote_was_repeated(const struct remote *r)
+{
+	return r->submissions > 1;
+}
+
 enum err remote_submit(struct remote *r, const json_t *params, json_t **result)
 {
 	struct admin_error lost = {.code = ERR_OK};
 	enum err e;
 
+	r->submissions = 0;
 	do {
+		r->submissions++;
 		e = call_once(r, "tx.submit", params, result);
 		if (error_leaves_outcome_unknown(e))
 			lost = r->error;

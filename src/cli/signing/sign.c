@@ -549,6 +549,17 @@ static int choose_higher_nonce(struct cli *cli, struct signer *s)
 	return failed;
 }
 
+/* While a ballot was being repeated, the member may have voted again. A new
+ * signature with a higher nonce would replace that newer ballot. */
+static bool may_be_outdated(const struct payload *payload,
+			    const struct submission *sent)
+{
+	return payload->kind == PAYLOAD_VOTE && sent->was_repeated &&
+	       sent->error.cause != REFUSAL_FINALIZED &&
+	       (sent->error.code == ERR_REPLAY ||
+		sent->error.code == ERR_OLDER_BALLOT);
+}
+
 static int submit(struct cli *cli, struct signer *s,
 		  const struct payload *request, struct arena *arena,
 		  json_t **result)
@@ -571,6 +582,15 @@ static int submit(struct cli *cli, struct signer *s,
 			continue;
 		if (!e || s->nonce_given)
 			break;
+		if (may_be_outdated(payload, &sent))
+			return cli_fail_with(
+				cli, e,
+				"the account sent another transaction while "
+				"this ballot was waiting, so the ballot was "
+				"not cast",
+				"that transaction may be a newer ballot; "
+				"repeat the command if this choice still "
+				"applies");
 		if (e == ERR_OLDER_BALLOT && !sent.is_unknown &&
 		    ++replays < REPLAY_TRIES &&
 		    pass_used_nonces(cli, &s->choice))

@@ -6,6 +6,7 @@
 #include "cli/core/interrupt.h"
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
+#include "cli/remote/remote.h"
 #include "cli/signing/nonce.h"
 #include "proto/codec_tx.h"
 
@@ -204,6 +205,8 @@ static enum err call_node(struct cli *cli, struct submission *s,
 	const uint64_t until_ms = clock_mono_ms() + cli->timeout_ms;
 	enum err e = call_once(cli, s, result);
 
+	s->was_repeated =
+		cli->remote ? remote_was_repeated(cli->remote) : e == ERR_BUSY;
 	if (e != ERR_BUSY || cli->remote)
 		return e;
 	if (clock_mono_ms() + s->error.retry_after_ms <= until_ms)

@@ -14,6 +14,7 @@ struct submission {
 	/* Set if submission_send() fails. */
 	struct admin_error error;
 	bool is_unknown;
+	bool was_repeated; /* the error is not that of the first attempt */
 };
 
 /* Send a SignedTx, and wait according to --wait and --timeout. On success,
