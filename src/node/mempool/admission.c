@@ -14,7 +14,10 @@ static bool is_from_validator(void *context, const struct tx *tx)
 {
 	const struct node *n = context;
 
-	return public_key_equal(tx_payer(tx), secret_key_public(n->key)) ||
+	/* A trustee need not be a validator, and is barred if it misses a
+	 * deadline. The ledger admits only the messages that a vote awaits. */
+	return tx->payload.kind == PAYLOAD_TRUSTEE ||
+	       public_key_equal(tx_payer(tx), secret_key_public(n->key)) ||
 	       electorate_find(&n->voters, tx_payer(tx)) >= 0;
 }
 

@@ -220,6 +220,15 @@ static bool stays_limited(const struct node *n, const struct tx_way *way)
 		       electorate_faulty(&n->voters);
 }
 
+/* Whether validators of more than f weight have refused the transaction, and no
+ * peer has kept it. */
+static bool is_kept_nowhere(const struct node *n, const struct tx_way *way)
+{
+	return way->copies == 0 &&
+	       electorate_weight(&n->voters, &way->refused) >
+		       electorate_faulty(&n->voters);
+}
+
 /* A copy that was accepted usually reaches a block soon, which gives the client
  * a certain outcome. */
 static bool awaits_copy(struct tx_way *way)
@@ -252,6 +261,11 @@ static void on_refusal(struct node *n, const struct wire_tx_result *m,
 		return;
 	if (outcome.refused == ERR_OK && send_tx(n, tx, way))
 		return;
+	if (outcome.refused == ERR_OK && code == ERR_BUSY &&
+	    is_kept_nowhere(n, way)) {
+		outcome.refused = ERR_BUSY;
+		outcome.retry_after_ms = FORWARD_RETRY_MS;
+	}
 	if (outcome.refused == ERR_OK && stays_limited(n, way) &&
 	    tx_relay_all_refused(n, &m->id)) {
 		outcome.refused = ERR_RATE_LIMITED;

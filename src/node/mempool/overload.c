@@ -24,20 +24,41 @@ void overload_note_finalised(struct overload *o, size_t bytes, uint64_t now_ms)
 	if (step->number != number)
 		*step = (struct overload_step){.number = number};
 	step->bytes += bytes;
+	step->txs++;
+}
+
+static struct overload_step finalised_in(const struct overload *o,
+					 uint64_t span_ms, uint64_t now_ms)
+{
+	const uint64_t first = step_of(o, clock_span_ms(span_ms, now_ms));
+	struct overload_step sum = {0};
+
+	for (size_t i = 0; i <= OVERLOAD_STEPS; i++) {
+		if (o->finalised[i].number < first)
+			continue;
+		sum.bytes += o->finalised[i].bytes;
+		sum.txs += o->finalised[i].txs;
+	}
+	return sum;
+}
+
+static uint64_t grace_ms(const struct overload *o)
+{
+	return OVERLOAD_GRACE_MS + INTERVALS * o->interval_ms;
+}
+
+uint64_t overload_sealed_max(const struct overload *o, uint64_t now_ms)
+{
+	return OVERLOAD_SEALED_TXS + finalised_in(o, grace_ms(o), now_ms).txs;
 }
 
 /* The throughput of the last `span_ms`, extrapolated to the window. */
 static uint64_t capacity_of(const struct overload *o, uint64_t span_ms,
 			    uint64_t now_ms)
 {
-	const uint64_t first = step_of(o, clock_span_ms(span_ms, now_ms));
-	uint64_t bytes = 0;
+	const uint64_t bytes =
+		finalised_in(o, span_ms, now_ms).bytes * window_ms(o) / span_ms;
 
-	for (size_t i = 0; i <= OVERLOAD_STEPS; i++) {
-		if (o->finalised[i].number >= first)
-			bytes += o->finalised[i].bytes;
-	}
-	bytes = bytes * window_ms(o) / span_ms;
 	return bytes > OVERLOAD_FLOOR_BYTES ? bytes : OVERLOAD_FLOOR_BYTES;
 }
 
@@ -45,8 +66,7 @@ bool overload_admits(struct overload *o, const struct backlog_size *backlog,
 		     bool is_first, uint64_t now_ms)
 {
 	const uint64_t waited_ms = clock_span_ms(backlog->oldest_ms, now_ms);
-	const bool has_waited =
-		waited_ms >= OVERLOAD_GRACE_MS + INTERVALS * o->interval_ms;
+	const bool has_waited = waited_ms >= grace_ms(o);
 
 	/* An overload outlasts its backlog. Otherwise a block that empties the
 	 * mempool would admit all waiting clients together. */

@@ -22,12 +22,14 @@
 #define OVERLOAD_STEPS 16U
 /* The lowest capacity. */
 #define OVERLOAD_FLOOR_BYTES ((size_t)64 * 1024)
-/* The lowest capacity for accounts that had nothing pending. */
+/* The lowest capacity of each reserve for accounts with nothing pending. */
 #define OVERLOAD_RESERVE_BYTES ((size_t)128 * 1024)
+/* The lowest result of overload_sealed_max(). */
+#define OVERLOAD_SEALED_TXS 1024U
 
 struct overload_step {
 	uint64_t number; /* the time divided by the length of a step */
-	size_t bytes;
+	size_t bytes, txs;
 };
 
 /* Zeroed, it is the state of an idle node. */
@@ -41,11 +43,16 @@ struct overload {
 /* The transactions in the mempool. */
 struct backlog_size {
 	size_t bytes;
-	size_t first_bytes; /* of those whose account had nothing pending */
+	size_t first_bytes; /* of those in the reserve that applies */
 	uint64_t oldest_ms; /* the arrival of the oldest; unused if empty */
 };
 
 void overload_note_finalised(struct overload *o, size_t bytes, uint64_t now_ms);
+
+/* The number of transactions without precedence that may be in this node's
+ * pending batches. It doubles with each round of finalisation. The links limit
+ * their bytes (seal.c). */
+uint64_t overload_sealed_max(const struct overload *o, uint64_t now_ms);
 
 /* Whether the backlog has capacity for another transaction. `is_first`: its
  * account has nothing pending. */

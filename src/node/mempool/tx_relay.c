@@ -381,9 +381,24 @@ static bool stays_refused(const struct node *n, const struct relayed *r,
 	       voter_set_count(&way->refused) == voter_set_count(&way->sent);
 }
 
+/* Whether no peer has kept the transaction, and no relay is left to try. */
+static bool has_no_way_left(const struct node *n, struct relayed *r,
+			    const struct tx_way *way)
+{
+	for (size_t i = 0; i < n->tx_relay.offer_count; i++) {
+		const struct relay_offer *o = &n->tx_relay.offers[i];
+
+		if (is_usable(o, r->hops_left,
+			      r->client ? &r->client->key : NULL) &&
+		    !find_attempt(r, &o->peer))
+			return false;
+	}
+	return way->copies == 0;
+}
+
 /* A relay can lie. Its rejection ends the transaction only if this node's state
  * confirms it, or if there is no other way left. */
-static void on_refusal(struct node *n, const struct relayed *r,
+static void on_refusal(struct node *n, struct relayed *r,
 		       const struct public_key *peer,
 		       const struct wire_tx_result *m)
 {
@@ -396,9 +411,13 @@ static void on_refusal(struct node *n, const struct relayed *r,
 
 	if (way->relay_refused_ms == 0)
 		way->relay_refused_ms = clock_mono_ms();
-	if (forward_is_own_trouble(code) && code != ERR_RATE_LIMITED)
+	if (code == ERR_BUSY && has_no_way_left(n, r, way)) {
+		outcome.refused = err_set(&text, code, "every relay is busy");
+		outcome.retry_after_ms = FORWARD_RETRY_MS;
+	} else if (forward_is_own_trouble(code) && code != ERR_RATE_LIMITED) {
 		return;
-	if (code != ERR_RATE_LIMITED && check_again(n, tx, &text) == code) {
+	} else if (code != ERR_RATE_LIMITED &&
+		   check_again(n, tx, &text) == code) {
 		outcome.refused = code;
 	} else if (stays_refused(n, r, way)) {
 		outcome.refused = err_set(

@@ -18,6 +18,9 @@
 
 /* One unit of work for a worker: about 2.5 ms. */
 #define CHECK_GROUP 64
+/* Beyond so many signatures in the workers, further transactions of an account
+ * wait in the pool, where those of other accounts can overtake them. */
+#define CHECKING_MAX (16u * CHECK_GROUP)
 
 #define BUSY_RETRY_MS 250u
 #define SLOT_RETRY_MS 1000u
@@ -51,10 +54,23 @@
 
 enum pooled_state { POOLED_CHECKING, POOLED_READY, POOLED_SENT };
 
+/* The precedence of a transaction during an overload. SPEC costs 2.5. */
+enum rank {
+	RANK_VALIDATOR,
+	/* Their account had nothing pending. Each of these ranks has its own
+	 * reserve, so that neither a few large transactions nor many accounts
+	 * that cannot vote take the capacity that ballots need. */
+	RANK_BALLOT,
+	RANK_SMALL,
+	RANK_LARGE,
+	RANK_FURTHER,
+	RANKS,
+};
+
 /* During an overload, the first queue is sealed or forwarded before the other.
  * The transactions of an account keep their order either way. */
 enum ready_queue {
-	QUEUE_FIRST, /* a validator's, or its account had nothing pending */
+	QUEUE_FIRST, /* the ranks before RANK_LARGE */
 	QUEUE_FURTHER,
 	READY_QUEUES,
 };
@@ -94,6 +110,7 @@ struct pooled {
 	struct tx_way way;
 	uint64_t batch; /* it was popped into; 0: none yet */
 	bool accepting; /* in that list */
+	enum rank rank;
 	enum ready_queue queue;
 	uint64_t turn; /* its position among those of both queues */
 	bool is_long;
@@ -104,7 +121,7 @@ struct pooled {
 	enum txpool_limit limit;
 	struct slot slot;
 	size_t expiry;		       /* place in the heap */
-	struct pooled *prev, *next;    /* in `ready` or `sent` */
+	struct pooled *prev, *next;    /* in `unchecked`, `ready` or `sent` */
 	struct pooled *before, *after; /* in `accepting` */
 	UT_hash_handle hh;
 	UT_hash_handle by_slot; /* once its signature is known to be good */
@@ -114,6 +131,8 @@ struct pooled {
 struct check_job {
 	struct job job;
 	struct txpool *pool;
+	struct check_job *prev, *next; /* in `checks` */
+	bool is_done;
 	unsigned count;
 	struct pooled *items[CHECK_GROUP];
 	bool good[CHECK_GROUP];
@@ -128,18 +147,23 @@ struct txpool {
 	uint64_t turns;
 	struct pooled *accepting; /* somebody waits for just that */
 	uint64_t kept;		  /* batches up to this are durable */
-	size_t ready_count, ready_bytes, bytes;
+	size_t ready_count[READY_QUEUES], ready_bytes[READY_QUEUES], bytes;
+	size_t sealed_count[READY_QUEUES];
+	uint64_t sealed_max;	  /* for QUEUE_FURTHER; updated by each flush */
 	struct pooled **expiring; /* a heap, the first to expire on top */
 	size_t expiring_room;
-	size_t queue_bytes[READY_QUEUES]; /* encoded sizes, in any state */
+	size_t rank_bytes[RANKS]; /* encoded sizes, in any state */
 	struct overload overload;
 	struct quotas quotas;
 	struct allowances allowances;
 	struct deferred *deferred; /* ascending by height */
 	size_t deferred_count;
+	struct pooled *unchecked; /* see CHECKING_MAX */
 	struct check_job *filling;
-	bool has_long;	       /* one is on its way */
-	uint64_t long_paid_ms; /* when the pauses of all so far are over */
+	struct check_job *checks; /* in the workers, the oldest first */
+	size_t checking;	  /* the signatures of `filling` and `checks` */
+	bool has_long;		  /* one is on its way */
+	uint64_t long_paid_ms;	  /* when the pauses of all so far are over */
 };
 
 static size_t cost_of(const struct pooled *p)
@@ -153,6 +177,7 @@ struct txpool *txpool_new(const struct txpool_config *config)
 
 	pool->config = *config;
 	pool->overload.interval_ms = config->interval_ms;
+	pool->sealed_max = OVERLOAD_SEALED_TXS;
 	arena_init(&pool->arena, CODEC_TX_ARENA_BYTES);
 	quotas_init(&pool->quotas, config->account_rate);
 	return pool;
@@ -365,11 +390,13 @@ static void take_out(struct txpool *pool, struct pooled *p)
 		break;
 	case POOLED_READY:
 		DL_DELETE(pool->ready[p->queue], p);
-		pool->ready_count--;
-		pool->ready_bytes -= p->tx.raw.size;
+		pool->ready_count[p->queue]--;
+		pool->ready_bytes[p->queue] -= p->tx.raw.size;
 		break;
 	case POOLED_SENT:
 		DL_DELETE(pool->sent, p);
+		if (p->batch != 0)
+			pool->sealed_count[p->queue]--;
 		break;
 	}
 }
@@ -413,7 +440,7 @@ static void finish(struct txpool *pool, struct pooled *p,
 	expiry_remove(pool, p);
 	HASH_DEL(pool->by_id, p);
 	pool->bytes -= cost_of(p);
-	pool->queue_bytes[p->queue] -= p->tx.raw.size;
+	pool->rank_bytes[p->rank] -= p->tx.raw.size;
 	if (outcome->height > 0)
 		overload_note_finalised(&pool->overload, p->tx.raw.size,
 					now_ms);
@@ -542,8 +569,8 @@ static void queue(struct txpool *pool, struct pooled *p, uint64_t now_ms)
 	p->since_ms = now_ms;
 	p->turn = pool->turns++;
 	DL_APPEND(pool->ready[p->queue], p);
-	pool->ready_count++;
-	pool->ready_bytes += p->tx.raw.size;
+	pool->ready_count[p->queue]++;
+	pool->ready_bytes[p->queue] += p->tx.raw.size;
 }
 
 static void now_ready(struct txpool *pool, struct pooled *p, uint64_t now_ms)
@@ -638,15 +665,22 @@ static void end_check(struct txpool *pool, struct pooled *p, bool good,
 		finish(pool, p, &outcome);
 }
 
+/* Workers finish in any order. Their results are taken in the order of arrival,
+ * because a later ballot would invalidate the account's earlier ballot. */
 static void done_check(struct job *job)
 {
 	struct check_job *c = (struct check_job *)job;
 	struct txpool *pool = c->pool;
 	uint64_t now_ms = clock_mono_ms();
 
-	for (unsigned i = 0; i < c->count; i++)
-		end_check(pool, c->items[i], c->good[i], now_ms);
-	free(c);
+	c->is_done = true;
+	while ((c = pool->checks) && c->is_done) {
+		DL_DELETE(pool->checks, c);
+		pool->checking -= c->job.signatures;
+		for (unsigned i = 0; i < c->count; i++)
+			end_check(pool, c->items[i], c->good[i], now_ms);
+		free(c);
+	}
 	pool->config.ready(pool->config.context);
 }
 
@@ -658,8 +692,11 @@ static void start_checks(struct txpool *pool)
 		return;
 	pool->filling = NULL;
 	c->job.bytes = 1; /* The pool's own bound holds them back. */
-	if (workers_submit(pool->config.workers, &c->job))
+	if (workers_submit(pool->config.workers, &c->job)) {
+		DL_APPEND(pool->checks, c);
 		return;
+	}
+	pool->checking -= c->job.signatures;
 	for (unsigned i = 0; i < c->count; i++) {
 		const struct txpool_outcome busy = {.id = c->items[i]->tx.id,
 						    .refused = ERR_BUSY,
@@ -671,15 +708,7 @@ static void start_checks(struct txpool *pool)
 	free(c);
 }
 
-bool txpool_flush(struct txpool *pool)
-{
-	const bool has_more = answer_deferred(pool);
-
-	start_checks(pool);
-	return has_more;
-}
-
-static void queue_check(struct txpool *pool, struct pooled *p, bool is_exempt)
+static void queue_check(struct txpool *pool, struct pooled *p)
 {
 	struct check_job *c = pool->filling;
 
@@ -691,10 +720,26 @@ static void queue_check(struct txpool *pool, struct pooled *p, bool is_exempt)
 		pool->filling = c;
 	}
 	c->items[c->count++] = p;
-	c->job.ignores_bound |= is_exempt;
+	c->job.ignores_bound |= p->rank == RANK_VALIDATOR;
+	pool->checking += p->verifications;
 	c->job.signatures += p->verifications;
 	if (c->job.signatures >= CHECK_GROUP)
 		start_checks(pool);
+}
+
+bool txpool_flush(struct txpool *pool)
+{
+	const bool has_more = answer_deferred(pool);
+	struct pooled *p;
+
+	pool->sealed_max =
+		overload_sealed_max(&pool->overload, clock_mono_ms());
+	while ((p = pool->unchecked) && pool->checking < CHECKING_MAX) {
+		DL_DELETE(pool->unchecked, p);
+		queue_check(pool, p);
+	}
+	start_checks(pool);
+	return has_more || (pool->unchecked && !pool->checks);
 }
 
 static void add_waiter(struct txpool *pool, struct pooled *p, bool until_final,
@@ -763,7 +808,7 @@ static struct slot slot_of(const struct tx *tx)
 }
 
 static struct pooled *add(struct txpool *pool, const struct tx *tx,
-			  enum ready_queue queue)
+			  enum rank rank)
 {
 	struct pooled *p = mem_alloc(sizeof(*p) + tx->raw.size);
 
@@ -782,13 +827,11 @@ static struct pooled *add(struct txpool *pool, const struct tx *tx,
 	expiry_add(pool, p);
 	HASH_ADD(hh, pool->by_id, tx.id, sizeof(p->tx.id), p);
 	pool->bytes += cost_of(p);
-	p->queue = queue;
-	pool->queue_bytes[queue] += tx->raw.size;
+	p->rank = rank;
+	p->queue = rank < RANK_LARGE ? QUEUE_FIRST : QUEUE_FURTHER;
+	pool->rank_bytes[rank] += tx->raw.size;
 	return p;
 }
-
-/* The precedence of a transaction during an overload. SPEC costs 2.5. */
-enum rank { RANK_VALIDATOR, RANK_FIRST, RANK_FURTHER };
 
 static enum rank rank_of(const struct txpool *pool, const struct tx *tx)
 {
@@ -796,8 +839,25 @@ static enum rank rank_of(const struct txpool *pool, const struct tx *tx)
 
 	if (pool->config.rules->is_from_validator(pool->config.context, tx))
 		return RANK_VALIDATOR;
-	return quota_pooled(&pool->quotas, &slot.account) == 0 ? RANK_FIRST
-							       : RANK_FURTHER;
+	if (quota_pooled(&pool->quotas, &slot.account) > 0)
+		return RANK_FURTHER;
+	if (tx->raw.size > BUDGET_EXEMPT_BYTES)
+		return RANK_LARGE;
+	return tx->payload.kind == PAYLOAD_VOTE ? RANK_BALLOT : RANK_SMALL;
+}
+
+static struct backlog_size backlog_of(const struct txpool *pool, enum rank rank)
+{
+	struct backlog_size backlog = {.first_bytes = pool->rank_bytes[rank],
+				       .oldest_ms = txpool_oldest_ms(pool)};
+
+	/* The transactions of a single account are never an overload. Its
+	 * allowance limits their bytes. */
+	if (txpool_count(pool) <= QUOTA_POOLED)
+		return backlog;
+	for (size_t i = 0; i < RANKS; i++)
+		backlog.bytes += pool->rank_bytes[i];
+	return backlog;
 }
 
 /* The quota bounds the transactions of validators. Without a ticket, the
@@ -808,15 +868,11 @@ static enum err admit_load(struct txpool *pool, const struct tx *tx,
 			   struct err_text *text)
 {
 	const size_t max = pool->config.bytes_max;
-	const size_t reserve = rank == RANK_FIRST ? 0 : max / RESERVE_DIVISOR;
-	const struct backlog_size backlog = {
-		.bytes = pool->queue_bytes[QUEUE_FIRST] +
-			 pool->queue_bytes[QUEUE_FURTHER],
-		.first_bytes = pool->queue_bytes[QUEUE_FIRST],
-		.oldest_ms = txpool_oldest_ms(pool),
-	};
-	const bool is_in_time = overload_admits(
-		&pool->overload, &backlog, rank == RANK_FIRST, clock_mono_ms());
+	const size_t reserve = rank < RANK_LARGE ? 0 : max / RESERVE_DIVISOR;
+	const struct backlog_size backlog = backlog_of(pool, rank);
+	const bool is_in_time =
+		overload_admits(&pool->overload, &backlog, rank != RANK_FURTHER,
+				clock_mono_ms());
 
 	if (rank == RANK_VALIDATOR)
 		return ERR_OK;
@@ -855,13 +911,16 @@ static enum err admit_in_order(const struct txpool *pool, const struct tx *tx,
 static void keep(struct txpool *pool, const struct tx *tx, enum rank rank,
 		 bool until_final, uint64_t ticket)
 {
-	struct pooled *p = add(
-		pool, tx, rank == RANK_FURTHER ? QUEUE_FURTHER : QUEUE_FIRST);
+	struct pooled *p = add(pool, tx, rank);
 
 	p->is_long = payload_is_long(&tx->payload);
 	p->limit = pool->config.rules->limit_of(pool->config.context, tx);
 	add_waiter(pool, p, until_final, ticket);
-	queue_check(pool, p, rank == RANK_VALIDATOR);
+	if (p->queue == QUEUE_FURTHER &&
+	    (pool->unchecked || pool->checking >= CHECKING_MAX))
+		DL_APPEND(pool->unchecked, p);
+	else
+		queue_check(pool, p);
 }
 
 /* The step before the signature. */
@@ -938,20 +997,34 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 	keep(pool, &tx, rank, until_final, ticket);
 }
 
+/* Nothing can overtake a transaction once it is in a batch, so the second queue
+ * is sealed only as fast as the network finalises it. */
+static bool is_held_back(const struct txpool *pool)
+{
+	return pool->sealed_count[QUEUE_FURTHER] >= pool->sealed_max;
+}
+
+static size_t sum_ready(const struct txpool *pool,
+			const size_t of[READY_QUEUES])
+{
+	return of[QUEUE_FIRST] + (is_held_back(pool) ? 0 : of[QUEUE_FURTHER]);
+}
+
 size_t txpool_ready_count(const struct txpool *pool)
 {
-	return pool->ready_count;
+	return sum_ready(pool, pool->ready_count);
 }
 
 size_t txpool_ready_bytes(const struct txpool *pool)
 {
-	return pool->ready_bytes;
+	return sum_ready(pool, pool->ready_bytes);
 }
 
 static struct pooled *oldest_ready(const struct txpool *pool)
 {
 	struct pooled *first = pool->ready[QUEUE_FIRST];
-	struct pooled *further = pool->ready[QUEUE_FURTHER];
+	struct pooled *further =
+		is_held_back(pool) ? NULL : pool->ready[QUEUE_FURTHER];
 
 	return !first || (further && further->turn < first->turn) ? further
 								  : first;
@@ -985,7 +1058,10 @@ static void now_sent(struct txpool *pool, struct pooled *p, uint64_t batch,
 	p->state = POOLED_SENT;
 	p->since_ms = now_ms;
 	p->batch = batch;
-	p->way.copies += batch != 0;
+	if (batch != 0) {
+		p->way.copies++;
+		pool->sealed_count[p->queue]++;
+	}
 	DL_APPEND(pool->sent, p);
 }
 
@@ -1021,7 +1097,7 @@ static void restore_tx(struct txpool *pool, struct bytes raw, uint64_t batch)
 	    quota_take(&pool->quotas, &slot.account, 1, now_ms,
 		       &refusal.retry_after_ms, NULL) != ERR_OK)
 		return;
-	p = add(pool, &tx, QUEUE_FURTHER);
+	p = add(pool, &tx, RANK_FURTHER);
 	now_ready(pool, p, now_ms);
 	now_sent(pool, p, batch, now_ms);
 }
@@ -1155,6 +1231,10 @@ void txpool_give_up(struct txpool *pool, const struct txpool_outcome *refusal)
 
 	HASH_FIND(hh, pool->by_id, &outcome.id, sizeof(outcome.id), p);
 	if (!p)
+		return;
+	/* Without a waiter, no client would repeat the transaction. */
+	if (outcome.refused == ERR_BUSY &&
+	    (p->rank == RANK_VALIDATOR || !p->waiters))
 		return;
 	if (p->way.copies > 0) {
 		outcome.refused = set_unknown(&text, refusal->refused);

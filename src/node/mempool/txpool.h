@@ -79,8 +79,8 @@ struct txpool_rules {
 	/* All checks but the signature, against the latest state. */
 	enum err (*admit)(void *context, const struct tx *tx,
 			  struct err_text *text);
-	/* Whether it names this node's key or a validator's as its payer. Such
-	 * a transaction is never refused because of load. */
+	/* Whether it names this node's key or a validator's as its payer, or
+	 * is a trustee's message. It is never refused because of load. */
 	bool (*is_from_validator)(void *context, const struct tx *tx);
 	/* Whether a client of this node sent it, and the ledger has not used
 	 * the nonce before its own. */
@@ -139,7 +139,7 @@ void txpool_restore(struct txpool *pool, struct bytes raw_batch);
  * must not sleep then. */
 bool txpool_flush(struct txpool *pool);
 
-/* Verified and not sealed. */
+/* Verified, not sealed, and not held back by overload_sealed_max(). */
 size_t txpool_ready_count(const struct txpool *pool);
 size_t txpool_ready_bytes(const struct txpool *pool);
 /* When the oldest of them became ready; 0 when there is none. */
@@ -173,7 +173,8 @@ void txpool_stale(struct txpool *pool, uint64_t before_ms, uint64_t now_ms,
  * Nothing happens when it is not in the pool. */
 void txpool_decided(struct txpool *pool, const struct txpool_outcome *outcome);
 /* Like txpool_decided(), for a refusal by peers. While a copy can still reach a
- * block, the outcome is unknown, and is reported as ERR_TIMEOUT. */
+ * block, the outcome is unknown, and is reported as ERR_TIMEOUT. ERR_BUSY is
+ * ignored unless a client waits that can repeat the transaction. */
 void txpool_give_up(struct txpool *pool, const struct txpool_outcome *refusal);
 /* If the latest state has used the nonce of this forwarded transaction,
  * replaced its key or outdated its checkpoint, answer and forget it and return

@@ -275,6 +275,25 @@ a_rate_limit_is_not_reported_while_a_validator_is_silent(void **state)
 	end(&w);
 }
 
+static void busy_is_reported_once_no_validator_has_a_copy(void **state)
+{
+	const uint64_t weights[VOTERS] = {1, 1, 1, 1};
+	const enum err busy[VOTERS] = {ERR_BUSY, ERR_BUSY, ERR_BUSY, ERR_BUSY};
+	struct waiting w = submit(weights);
+
+	(void)state;
+	let_refuse(&w, busy);
+	assert_null(way_of(&w));
+	assert_int_equal(told(&w), ERR_BUSY);
+	end(&w);
+
+	w = submit(weights);
+	time_out(&w);
+	let_refuse(&w, busy);
+	assert_non_null(way_of(&w));
+	end(&w);
+}
+
 /* Refuse until the observer gives up, skipping its wait for a block. */
 static enum err refuse_to_the_end(struct waiting *w)
 {
@@ -554,6 +573,23 @@ static void only_a_lasting_refusal_by_a_relay_is_reported(void **state)
 	scene_free(w.s);
 }
 
+static void busy_from_the_only_relay_is_reported_immediately(void **state)
+{
+	struct waiting w = {.s = scene_with_relay(1)};
+	struct arrivals at_origin = {0}, at_relay = {0};
+
+	(void)state;
+	watch(w.s, ORIGIN, &at_origin);
+	watch(w.s, RELAY, &at_relay);
+	relay(w.s, ORIGIN, scene_tx(w.s, &w.tx), 1);
+	scene_wait(w.s, is_nonzero, &at_relay.txs);
+	refuse(&w, RELAY, ERR_BUSY);
+	assert_null(way_of(&w));
+	scene_wait(w.s, is_nonzero, &at_origin.results);
+	assert_int_equal(at_origin.code, ERR_BUSY);
+	scene_free(w.s);
+}
+
 static void a_relay_that_was_silent_leaves_the_outcome_unknown(void **state)
 {
 	struct waiting w = {.s = scene_with_relay(1)};
@@ -638,6 +674,9 @@ TEST_SUITE(test_forward)
 			a_sealed_transaction_is_pending_after_a_restart),
 		cmocka_unit_test(
 			a_relay_that_was_silent_leaves_the_outcome_unknown),
+		cmocka_unit_test(busy_is_reported_once_no_validator_has_a_copy),
+		cmocka_unit_test(
+			busy_from_the_only_relay_is_reported_immediately),
 		cmocka_unit_test(refusals_count_by_validator_weight),
 		cmocka_unit_test(repeated_refusals_by_one_validator_count_once),
 		cmocka_unit_test(the_only_connected_validator_also_counts_once),

@@ -659,6 +659,110 @@ static void an_overload_spares_validators_and_idle_accounts(void **state)
 		assert_false(f->answered[last + i]);
 }
 
+/* Submit 60 transactions for each account. Only the last has a ticket, 1. */
+static void submit_burst(struct fixture *f, uint32_t accounts)
+{
+	for (uint32_t i = 0; i < accounts * 60; i++) {
+		use_account(f, (uint8_t)(i / 60));
+		submit(f, i + 1 == accounts * 60,
+		       (struct want){.nonce = i % 60}, NULL);
+	}
+}
+
+static void an_idle_account_overtakes_a_first_burst(void **state)
+{
+	struct fixture *f = *state;
+	const struct tx *tx;
+	struct txpool_outcome final = {.height = 1};
+
+	start(f, 0, 0);
+	submit_burst(f, 30);
+	use_account(f, 100);
+	submit(f, 2, (struct want){.nonce = 0}, NULL);
+	/* Its signature is verified before the end of the burst. */
+	settle(f);
+	keep_all(f);
+	assert_answer(f, 2, ERR_OK);
+	assert_false(f->answered[1]);
+
+	/* The rest of the burst is not sealed until a block makes room. */
+	settle(f);
+	while ((tx = txpool_peek(f->pool))) {
+		final.id = tx->id;
+		txpool_pop(f->pool, 1, 0);
+	}
+	assert_false(f->answered[1]);
+	assert_int_equal(txpool_ready_count(f->pool), 0);
+	submit(f, 3, (struct want){.nonce = 1}, NULL);
+	use_account(f, 101);
+	submit(f, 4, (struct want){.nonce = 0}, NULL);
+	settle(f);
+	keep_all(f);
+	assert_answer(f, 4, ERR_OK);
+	assert_false(f->answered[3]);
+	while (!f->answered[3]) {
+		txpool_decided(f->pool, &final);
+		txpool_flush(f->pool);
+		assert_non_null(txpool_peek(f->pool));
+		final.id = txpool_peek(f->pool)->id;
+		keep_all(f);
+	}
+}
+
+static void parallel_workers_keep_an_account_s_order(void **state)
+{
+	struct fixture *f = *state;
+
+	workers_free(&f->workers);
+	f->workers = workers_new(f->loop, 2, WORKERS_MAX);
+	start(f, 0, 0);
+	/* The second job is much shorter than the first. */
+	for (uint64_t nonce = 0; nonce < 64; nonce++) {
+		submit(f, 0, (struct want){.nonce = nonce}, NULL);
+		if (nonce == 62)
+			txpool_flush(f->pool);
+	}
+	settle(f);
+	for (uint64_t nonce = 0; nonce < 64; nonce++) {
+		assert_int_equal(txpool_peek(f->pool)->nonce, nonce);
+		txpool_pop(f->pool, 1, 0);
+	}
+}
+
+static void other_transactions_leave_the_reserve_for_ballots(void **state)
+{
+	static uint8_t text[LIMIT_TX_BYTES / 8];
+	struct fixture *f = *state;
+	const struct ballot ballot = {.proposal = 1, .choice = CHOICE_FOR};
+	const struct payload vote = {.kind = PAYLOAD_VOTE,
+				     .vote = {.ballots = &ballot, .count = 1}};
+	struct payload other = {
+		.kind = PAYLOAD_SUBMIT,
+		.submit = {.type = TYPE_STANDARD, .title = {text, 1}}};
+	const size_t sizes[] = {sizeof(text), BUDGET_EXEMPT_BYTES / 2};
+	uint8_t ticket = 100;
+
+	memset(text, 'a', sizeof(text));
+	start(f, 0, 0);
+	submit_burst(f, 15);
+	skipped_ms += OVERLOAD_GRACE_MS;
+	for (size_t i = 0; i < 2; i++) {
+		const uint8_t first = ticket + 1;
+
+		other.submit.description = (struct bytes){text, sizes[i]};
+		do {
+			use_account(f, ++ticket);
+			submit(f, ticket, (struct want){.payload = &other},
+			       NULL);
+		} while (!f->answered[ticket]);
+		assert_answer(f, ticket, ERR_BUSY);
+		assert_true(ticket > first);
+	}
+	use_account(f, ++ticket);
+	submit(f, ticket, (struct want){.payload = &vote}, NULL);
+	assert_false(f->answered[ticket]);
+}
+
 static void full_bounds_spare_validators_and_idle_accounts(void **state)
 {
 	struct fixture *f = *state;
@@ -1100,6 +1204,9 @@ int main(void)
 		POOL_TEST(the_ledger_s_refusal_comes_before_the_rate),
 		POOL_TEST(full_workers_are_busy),
 		POOL_TEST(an_overload_spares_validators_and_idle_accounts),
+		POOL_TEST(an_idle_account_overtakes_a_first_burst),
+		POOL_TEST(other_transactions_leave_the_reserve_for_ballots),
+		POOL_TEST(parallel_workers_keep_an_account_s_order),
 		POOL_TEST(full_bounds_spare_validators_and_idle_accounts),
 		POOL_TEST(a_full_pool_is_busy_until_one_leaves),
 		POOL_TEST(what_expires_leaves_and_nothing_else),
