@@ -18,6 +18,8 @@ const CHAIN_ID = 31337;
 const BLOCK_GAS = 60_000_000n;
 const REQUEST_GAS = 50_000_000n;
 const BLOCK_S = 12;
+const LONG_CALL_CHARS = 10_000;
+const RESULT_S = 120;
 const NOBODY = `0x${"00".repeat(20)}`;
 const STACKS = ["accountStack", "codeStack", "storageStack"];
 
@@ -33,6 +35,8 @@ const blocks = [];
 /** @type {Map<string, Fields>} Each value serves as the transaction and as its receipt. */
 const mined = new Map();
 let baseFee = 1_000_000_000n;
+/** @type {Map<string, {until: number, result: Promise<unknown>}>} Of long calls in the current state. */
+const results = new Map();
 
 /** @param {number | bigint} value */
 const hex = (value) => `0x${value.toString(16)}`;
@@ -165,6 +169,7 @@ async function send(raw) {
 		logs: logs.map((/** @type {Fields} */ log, /** @type {number} */ i) => (
 			{ ...log, ...place, logIndex: hex(i), removed: false })) });
 	mine(header);
+	results.clear();
 	return hash;
 }
 
@@ -192,7 +197,28 @@ async function mineWith(accounts) {
 	enter();
 	await override(accounts);
 	mine();
+	if (accounts)
+		results.clear();
 }
+
+/** Compute the result of a long call once. The dry runs of the longest payment list take this EVM
+ * four CPU seconds, so on a busy machine every repetition would exceed the node's timeout.
+ * @param {(call: Fields, tag?: string) => Promise<unknown>} method
+ * @returns {(call: Fields, tag?: string) => Promise<unknown>} */
+const cached = (method) => (call, tag = "latest") => {
+	const key = JSON.stringify([method.name, call, tag]);
+	if (key.length < LONG_CALL_CHARS)
+		return method(call, tag);
+	const known = results.get(key);
+	if (known && now() < known.until)
+		return known.result;
+	const result = method(call, tag);
+	results.set(key, { until: now() + RESULT_S, result });
+	return result;
+};
+
+/** @param {Fields} call @param {string} [tag] */
+const callResult = async (call, tag) => (await succeed(call, tag)).returnData;
 
 /** @type {Record<string, (...params: any[]) => unknown>} */
 const METHODS = {
@@ -206,8 +232,8 @@ const METHODS = {
 	eth_getCode: async (who, tag) => bytesToHex(await state.getCode(accountAt(who, tag))),
 	eth_getStorageAt: async (who, slot, tag) =>
 		word(bytesToHex(await state.getStorage(accountAt(who, tag), hexToBytes(word(slot))))),
-	eth_call: async (call, tag) => (await succeed(call, tag)).returnData,
-	eth_estimateGas: estimate,
+	eth_call: cached(callResult),
+	eth_estimateGas: cached(estimate),
 	eth_simulateV1: simulate,
 	eth_sendRawTransaction: send,
 	eth_getTransactionByHash: (hash) => mined.get(hash),
