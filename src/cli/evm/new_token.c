@@ -5,6 +5,8 @@
 #include "chain/values.h"
 #include "chain/views.h"
 #include "cli/evm/contract_code.h"
+#include "cli/evm/gateway_state.h"
+#include "cli/evm/log_search.h"
 #include "governance/params.h"
 #include "governance/token_text.h"
 
@@ -14,6 +16,7 @@
 #define MICRO_TOKEN_UNITS UINT64_C(1000000000000)
 #define CALL_BYTES	  4096U
 #define TRIES		  3
+#define DEPOSITED	  "Deposited(uint64,bytes32,address,uint64)"
 /* Measured on anvil, for an estimate before the contracts exist. */
 #define APPROVE_GAS  46000U
 #define FUND_GAS     90000U
@@ -92,6 +95,24 @@ static enum err is_created_by(bool *is, struct chain_client *c,
 	*is = !e && contract_code_is_made_by(
 			    chain_creation_code("GovernanceToken"), code);
 	free((void *)code.data);
+	return e;
+}
+
+/* Once the validators have used the gateway, proposals distribute the token. */
+static enum err is_undistributed(bool *is, struct chain_client *c,
+				 const struct chain_contracts *contracts,
+				 const struct evm_address *deployer,
+				 uint64_t nonce, struct err_text *text)
+{
+	struct gateway_state state;
+	enum err e =
+		is_created_by(is, c, &contracts->token, deployer, nonce, text);
+
+	if (e || !*is)
+		return e;
+	e = gateway_state_read(&state, c, &contracts->gateway, text);
+	*is = !e && state.at.last_anchor == 0 &&
+	      state.at.next_nonce == state.binding.nonce;
 	return e;
 }
 
@@ -198,8 +219,7 @@ enum err new_token_missing(struct new_token_calls *out, struct arena *arena,
 		list_calls(out, arena, contracts, spec, &has);
 		return ERR_OK;
 	}
-	e = is_created_by(&is_new, c, &contracts->token, payer, made->nonce,
-			  text);
+	e = is_undistributed(&is_new, c, contracts, payer, made->nonce, text);
 	if (e || !is_new)
 		return e;
 	e = read_holdings(&has, c, contracts, payer, text);
@@ -247,6 +267,39 @@ enum err new_token_hand_over(struct deployment *made, struct chain_client *c,
 
 /* ---- Checking ---- */
 
+static bool is_first_deposit(const struct chain_log *log, const void *unused)
+{
+	(void)unused;
+	return hash_is_zero(&log->topic[1]);
+}
+
+/* The vault's total does not show whether its tokens back the genesis stake, or
+ * were credited to an account. */
+static enum err check_deposits(struct chain_client *c,
+			       const struct evm_address *vault,
+			       struct err_text *text)
+{
+	const struct log_query query = {.contract = *vault,
+					.event = {DEPOSITED},
+					.is_last = is_first_deposit};
+	struct log_list logs;
+	const bool is_complete = log_search(&logs, c, &query);
+	bool has_account = false;
+
+	for (size_t i = 0; i < logs.count; i++)
+		has_account |= !hash_is_zero(&logs.log[i].topic[2]);
+	log_list_fini(&logs);
+	if (has_account)
+		return err_set(text, ERR_CHECK_FAILED,
+			       "the deployer has deposited some of the new "
+			       "token for an account, which could outvote the "
+			       "members; deploy again with another payer");
+	return is_complete ? ERR_OK
+			   : err_set(text, ERR_NOT_PROVEN,
+				     "cannot check the vault's deposits; use "
+				     "an --endpoint that returns its logs");
+}
+
 enum err new_token_check(struct chain_client *c, const struct deploy_spec *spec,
 			 const struct chain_contracts *contracts,
 			 const struct evm_address *deployer, uint64_t nonce,
@@ -255,13 +308,15 @@ enum err new_token_check(struct chain_client *c, const struct deploy_spec *spec,
 	char amount[TOKEN_TEXT_BYTES];
 	struct holdings has;
 	bool is_new;
-	enum err e = is_created_by(&is_new, c, &contracts->token, deployer,
-				   nonce, text);
+	enum err e =
+		is_undistributed(&is_new, c, contracts, deployer, nonce, text);
 
 	if (e || !is_new)
 		return e;
 	e = read_holdings(&has, c, contracts, treasury_of(spec, contracts),
 			  text);
+	if (!e && has.in_vault > 0)
+		e = check_deposits(c, &contracts->vault, text);
 	if (spec->backing > 0 && has.in_vault > units_of(spec->backing))
 		has.in_vault = units_of(spec->backing);
 	if (e || has.owned + has.in_vault >= has.supply)

@@ -28,7 +28,8 @@ struct new_token_calls {
 
 /* List the calls that the payer has still to make. Without a gateway in `made`,
  * these are all calls, with placeholder addresses. The list is empty unless the
- * payer has created the token, and has all of it that is not in the vault. */
+ * payer has created the token and has all of it that is not in the vault, and
+ * the gateway is unused. */
 enum err new_token_missing(struct new_token_calls *out, struct arena *arena,
 			   const struct deployment *made,
 			   struct chain_client *c,
@@ -42,7 +43,8 @@ enum err new_token_hand_over(struct deployment *made, struct chain_client *c,
 
 /* Returns ERR_CHECK_FAILED if `deployer` has created the token shortly before
  * its transaction `nonce`, and has not handed the supply over. `spec` gives the
- * Safe and the backing; with a backing of 0, any deposit is accepted. */
+ * Safe and the backing; with a backing of 0, any backing is accepted. Returns
+ * ERR_NOT_PROVEN without the vault's logs. A gateway that was used passes. */
 enum err new_token_check(struct chain_client *c, const struct deploy_spec *spec,
 			 const struct chain_contracts *contracts,
 			 const struct evm_address *deployer, uint64_t nonce,

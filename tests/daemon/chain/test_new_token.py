@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 
 from lib.assertions import expect_in
+from lib.basics import wait_until
 from lib.community import STAKE, Community
 from lib.context import Context
 from lib.endpoint import EndPoint, Refusal
@@ -63,3 +64,32 @@ def test_the_deployer_keeps_nothing(context: Context) -> None:
     assert row(second, "token") != chain.token
     net.take_contracts(second)
     assert chain.tokens(chain.treasury) == SUPPLY * COIN
+
+
+def test_a_deposit_is_no_backing(context: Context) -> None:
+    """The deployer credits the amount of the backing to an account, and hands over the rest."""
+    net = Community(context, 2)
+    net.found()
+    net.create_keys()
+    chain, (deployer, other) = net.chain, net.operators
+    payer = net.fund(deployer.run("bcai-gov key new deployer --evm"))
+    sent: list[str] = []
+
+    with EndPoint(chain.url) as point:
+        def send(params: Any, _head: object) -> Any:
+            if len(sent) > CONTRACTS:
+                raise Refusal("own", -32000, "interrupted")
+            sent.append(params[0])
+            return chain.rpc("eth_sendRawTransaction", *params)
+        point.own_eth_sendRawTransaction = send
+        deploy = "bcai-gov chain deploy --payer deployer --no-safeguards --endpoint"
+        deployer.run(f"{deploy} {point.url}", code=1)
+    net.take_contracts(deployer.run(f"{deploy} {chain.url} --dry-run"))
+    chain.rpc("anvil_impersonateAccount", payer)
+    deposit = chain.cast("calldata", "deposit(bytes32,uint256)", "0x" + "ab" * 32, STAKE * COIN)
+    chain.rpc("eth_sendTransaction", {"from": payer, "to": chain.vault, "data": deposit})
+    wait_until("the vault has the deposit", 30, lambda: chain.tokens(chain.vault) == STAKE * COIN)
+    deployer.run(f"{deploy} {chain.url}")
+    assert chain.tokens(payer) == 0
+    expect_in("for an account", other.run(
+        f"bcai-gov chain adopt --gateway {chain.gateway} --endpoint {chain.url}", code=CHECK_FAILED))
