@@ -181,12 +181,20 @@ static void start_list(struct node *n)
 		note_failure(n, &text);
 }
 
+static void load(struct node *n)
+{
+	struct backup_check *c = &n->recovery.backups;
+
+	if (!c->record)
+		c->record = backup_check_file_load(n->config->data_dir);
+}
+
 void backup_check_open(struct node *n)
 {
 	struct backup_check *c = &n->recovery.backups;
 	uint64_t unfinished = 0;
 
-	c->record = backup_check_file_load(n->config->data_dir);
+	load(n);
 	c->height = ledger_last_block(n->ledger)->height;
 	if (json_get_u64(part(n, "height"), &unfinished) &&
 	    unfinished < c->height)
@@ -246,11 +254,14 @@ void backup_check_confirm(struct node *n)
 {
 	struct backup_check *c = &n->recovery.backups;
 
+	load(n); /* The replay of the sign log precedes backup_check_open(). */
 	c->later = NULL;
 	c->waits = false;
 	c->height = ledger_last_block(n->ledger)->height;
 	backup_check_file_confirm(c->record);
-	if (!c->needs_list && n->config->backup_list[0])
+	/* Otherwise the next listing dismisses the files. */
+	if (!c->needs_list && n->config->backup_list[0] &&
+	    !n->recovery.restarts)
 		json_object_del(c->record, "confirmed_ms");
 	save(n);
 }

@@ -103,6 +103,8 @@ bool rollback_discards_log(struct node *n, bool has_imported)
 	log_warn(NODE, "keys/sign.log has votes of an abandoned history; "
 		       "restarting with a new sign log");
 	r->rollback.discards_log = r->restarts = r->saved.replaces_log = true;
+	/* The node may have made backups of that history after the gap. */
+	backup_check_confirm(n);
 	recovery_save(n);
 	return true;
 }

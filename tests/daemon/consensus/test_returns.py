@@ -1,5 +1,6 @@
 """A validator boots with its old data after the others have rolled back."""
 
+import pathlib
 import shutil
 
 import pytest
@@ -119,12 +120,18 @@ def test_return_after_rollbacks(context, rollbacks):
 
 
 def test_return_after_a_wipe_with_the_old_sign_log(context):
-    """The operator skips a step. The node replaces the log before it passes on a certificate."""
+    """The operator skips a step. The node replaces the log before it passes on a certificate.
+    A backup of the abandoned blocks from after the rollback does not stop it."""
     net = start_network(context, 4)
     *present, absent = net.nodes
     backup = back_up(net, context)
     pay(absent, 25)
     roll_back(net, backup, present)
+    copies = pathlib.Path(context.folder, "copies")
+    copies.mkdir()
+    at(net, absent.folder)("backup", "rotate", str(copies))
+    with pathlib.Path(absent.folder, "config.yaml").open("a", encoding="utf-8") as config:
+        config.write(f"backup_list: ls {copies}\n")
     at(net, absent.folder)("db", "wipe", "--yes")
     absent.start(ready=False)
     expect_logged(absent.log, "restarting with a new sign log")
