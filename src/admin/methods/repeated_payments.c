@@ -348,8 +348,9 @@ void put_repeats(struct rpc_call *call, json_t *o, const struct preview *p)
 	list_own_calls(s, p);
 	if (s->count > 0)
 		search_all(s);
-	/* A ballot does not wait for records that this node still fetches. */
-	if (s->own)
+	/* Neither a ballot nor an emergency waits for records that this node
+	 * still fetches, or cannot read. */
+	if (s->own || p->x.type == TYPE_EMERGENCY)
 		call_forget_unread(call);
 	if (json_array_size(s->found) > 0)
 		json_object_set(o, "repeats", s->found);

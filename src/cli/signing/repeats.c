@@ -93,6 +93,7 @@ struct check {
 	struct cli *cli;
 	struct repetitions confirmed, found;
 	struct err_text first; /* of those that are not confirmed */
+	bool is_emergency;     /* a failed search must not block it */
 };
 
 static void take(struct check *c, const json_t *row, const char *noun,
@@ -113,12 +114,11 @@ static int search(struct check *c, json_t *params, uint32_t item)
 {
 	const json_t *row, *action;
 	json_t *preview;
+	struct admin_error error;
 	size_t i, k;
-	const int failed =
-		cli_call(c->cli, "proposal.preview", params, &preview);
 
-	if (failed)
-		return failed;
+	if (cli_ask(c->cli, "proposal.preview", params, &preview, &error))
+		return c->is_emergency ? CLI_EXIT_OK : cli_fail(c->cli, &error);
 	json_array_foreach (json_object_get(preview, "repeats"), i, row) {
 		const uint64_t option = json_get_number(row, "option");
 
@@ -181,6 +181,9 @@ int repeats_check(struct cli *cli, const struct payload *payload)
 		return cli_fail_code(cli, ERR_USAGE,
 				     "--pay-again needs the list that the "
 				     "refusal prints, such as 1-3@12,5");
+	c.is_emergency = payload->kind == PAYLOAD_COUNCIL_ACT ||
+			 (payload->kind == PAYLOAD_SUBMIT &&
+			  payload->submit.type == TYPE_EMERGENCY);
 	failed = search_payload(&c, payload);
 	if (failed || !c.first.text[0])
 		return failed;

@@ -7,10 +7,14 @@ import pathlib
 import pytest
 
 from lib.assertions import expect, expect_in
+from lib.basics import RpcError
 from lib.chain_network import verified_network, wait_outcome
 from lib.context import SOURCE
-from lib.decisions import FRIEND, OTHER, vote_for
+from lib.daemon import Daemon, peer_address
+from lib.daemon_log import expect_logged
+from lib.decisions import FRIEND, OTHER, call, propose, vote_for
 from lib.evm import COIN
+from lib.network import wait_until
 from lib.output import plain
 
 pytestmark = pytest.mark.idle
@@ -82,3 +86,27 @@ def test_a_repeated_payment_needs_its_confirmation(context):
     node.cli("proposal", "publish", draft, "--as", "henry_dao", *again, expect=0)
     expect_in(f"#{first}, which has already been executed", plain(net, "proposal", "show", draft))
     expect_in(f"proposal #{draft}", refused(corrected, *again))
+
+
+def test_a_missing_record_blocks_no_emergency(context):
+    """A node that has just joined cannot compare a payment with an ended decision yet."""
+    net, node, chain = verified_network(context, "checkpoint.blocks=1")
+    chain.rpc("anvil_setBalance", chain.treasury, hex(100 * COIN))
+    first = submit(net, f"to,amount,token\n{FRIEND},1,coin\n")["proposal"]
+    vote_for(net, [first])
+    wait_outcome(net, first)
+    pause, = propose(net, [("emergency", "Pause", [call(chain, chain.parameters, "pause()")])])
+    payment, emergency = (node.rpc("proposal.get", proposal=number)["actions_layout"]
+                          for number in (first, pause))
+    wait_until("a checkpoint covers the payment", 30, lambda: (
+        node.rpc("tally.get", proposal=first, proof=True)["proof"] or {}).get("current"))
+    folder = str(pathlib.Path(context.folder, "guest"))
+    net.cli("--data-dir", folder, "join", peer_address(node), "--genesis-hash",
+            node.status()["genesis_hash"], expect=0)
+    node.stop()
+    with Daemon(context, folder) as guest:
+        expect_logged(guest.text, "started as observer")
+        with pytest.raises(RpcError, match="has not been fetched"):
+            guest.rpc("proposal.preview", type="treasury", actions=payment)
+        preview = guest.rpc("proposal.preview", type="emergency", actions=emergency)
+        expect("the repetitions", [row["proposal"] for row in preview["repeats"]], [pause])
