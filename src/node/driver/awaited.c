@@ -10,7 +10,8 @@ void awaited_note_lag(struct awaited_batches *a, uint64_t now_ms)
 static uint64_t wait_ms(const struct awaited_batch *b,
 			struct awaited_facts facts, bool lags)
 {
-	if (lags && facts.is_coming && facts.transit_ms < AWAITED_COMING_MS)
+	if (lags && facts.is_origin_up && facts.is_coming &&
+	    facts.transit_ms < AWAITED_COMING_MS)
 		return AWAITED_COMING_MS;
 	return b->is_requested || facts.is_origin_up ? facts.transit_ms : 0;
 }

@@ -43,6 +43,8 @@ static void only_a_node_that_lags_waits_long_for_an_origin(void **state)
 	assert_int_equal(
 		first_wait((struct awaited_facts){600, false, false}, true), 0);
 	assert_int_equal(
+		first_wait((struct awaited_facts){600, false, true}, true), 0);
+	assert_int_equal(
 		first_wait((struct awaited_facts){600, true, false}, true),
 		600);
 	assert_int_equal(
