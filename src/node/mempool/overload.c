@@ -1,5 +1,6 @@
 #include "node/mempool/overload.h"
 
+#include "base/assert.h"
 #include "base/clock.h"
 
 /* A healthy network can need so many block intervals for a transaction. */
@@ -56,6 +57,8 @@ uint64_t overload_sealed_max(const struct overload *o, uint64_t now_ms)
 static uint64_t capacity_of(const struct overload *o, uint64_t span_ms,
 			    uint64_t now_ms)
 {
+	assert(span_ms > 0);
+
 	const uint64_t bytes =
 		finalised_in(o, span_ms, now_ms).bytes * window_ms(o) / span_ms;
 
