@@ -52,7 +52,12 @@ static enum err load(struct cli *cli, struct safe_batch *out, const char *path,
 
 	if (e)
 		return e;
-	e = safe_batch_parse(out, arena, plain, &cause);
+	if (plain[strspn(plain, " \t\r\n")] == '{')
+		e = safe_batch_parse(out, arena, plain, &cause);
+	else
+		e = err_set(&cause, ERR_MALFORMED,
+			    "not a Safe Transaction Builder file; a payment "
+			    "list needs a name that ends in .csv or .tsv");
 	free(plain);
 	if (!e)
 		e = check_treasury(cli, out, &cause);

@@ -47,6 +47,9 @@ def test_no_column_that_changes_a_payment_is_ignored(context):
         else:
             expect(case["name"], [int(row["amount"]) for row in made["actions"]],
                    [decimal.Decimal(amount) * COIN for amount in case["amounts"]])
+    misnamed = pathlib.Path(net.folder, "list.csv").rename(pathlib.Path(net.folder, "list.txt"))
+    refused = node.cli("proposal", "submit", "--as", "henry_dao", "--title", "List", "--action", f"import {misnamed}").data
+    expect_in("ends in .csv or .tsv", refused["error"]["message"])
     projects = pathlib.Path(net.folder, "projects.csv")
     projects.write_text(f"label,cost,payee,currency\nRoof,3,{FRIEND},USD\nPath,2,{OTHER},USD\n", "utf-8")
     refused = node.cli("election", "create", "--as", "henry_dao", "--title", "Budget", "--method",
