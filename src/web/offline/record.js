@@ -52,7 +52,7 @@ function certifiedRows({ vote: { state, tally, election, actions, voting_start_m
 /** @param {Examined} record */
 export function describeRecord(record) {
 	const { vote, signatures, genesisHash } = record;
-	const command = `bcai-gov tally ${vote.proposal} --record FILE --genesis-hash ${genesisHash}`;
+	const command = `bcai-gov vote report ${vote.proposal} --record FILE --genesis-hash ${genesisHash}`;
 	return [
 		definitions(...rows({ proposal: vote.proposal, subject: vote.title }), ...resultRows(record), ...rows({
 			signedBallots: `${signatures.signed_ballots} / ${signatures.ballots}`,

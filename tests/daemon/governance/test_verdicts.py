@@ -209,6 +209,7 @@ def pages(context: Context) -> Verdicts:
             for words in TITLE, WORDING, "Against":
                 app.wait_text(words)
             app.axe()
+        app.wait_text("bcai-gov vote report 1 --record", "#content")
         offline(files["receipt"][0])
         app.wait_text(WORDING, "#content")
 
