@@ -56,11 +56,16 @@ static enum err read_genesis(struct cli *cli, struct hash *out,
 	}
 	genesis_fini(g);
 	free(g);
-	if (e == ERR_NOT_FOUND && !file)
-		return err_set(text, e,
-			       "cannot identify the network: %s does not "
-			       "exist; pass --genesis or --genesis-hash",
-			       path);
+	if (e == ERR_NOT_FOUND && !file) {
+		err_set(text, e,
+			"cannot identify the network: %s does not "
+			"exist; pass --genesis or --genesis-hash",
+			path);
+		return err_advise(text, e,
+				  "take the hash from the founding minutes or "
+				  "another source that you trust, not from "
+				  "whoever sent the file");
+	}
 	if (!e && given && !hash_equal(out, &wanted))
 		e = err_set(text, ERR_CHECK_FAILED,
 			    "the hash of the genesis does not match "

@@ -196,12 +196,19 @@ static enum err check_duplicate(struct sheet *list, const struct person *p,
 	person = identity(list, p);
 	line = sheet_seen(list, p->row, SEEN_PERSON,
 			  (struct bytes){person.b, HASH_BYTES});
-	if (line)
-		return sheet_fail(
-			list, p->row, text,
-			"duplicate %s \"%.70s\", first seen on line %u",
-			*title ? title : "person", p->label, line);
-	return ERR_OK;
+	if (!line)
+		return ERR_OK;
+
+	const enum err e =
+		sheet_fail(list, p->row, text,
+			   "duplicate %s \"%.70s\", first seen on line %u",
+			   *title ? title : "person", p->label, line);
+
+	return err_advise(
+		text, e,
+		"delete one row; if these are two people, give them "
+		"different email addresses, or without addresses add "
+		"a column such as \"number\" that distinguishes them");
 }
 
 /* --- Doubtful rows --- */

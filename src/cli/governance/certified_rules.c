@@ -81,7 +81,7 @@ static void show_proxies(uint64_t most)
 {
 	if (most > 0)
 		printf("  proxies     a member carries up to %s; the record "
-		       "has no limit on proxies\n",
+		       "does not state how many are allowed\n",
 		       show_some(most, "delegated vote"));
 }
 

@@ -539,9 +539,14 @@ enum err record_read_file(json_t **file, const char *path,
 	free(plain);
 	if (e)
 		return e;
-	if (strcmp(json_get_text(*file, "format"), VOTE_RECORD_FORMAT) != 0)
-		return err_set(text, ERR_CHECK_FAILED,
-			       "%s is not a vote record, or is truncated",
-			       text_origin(path));
-	return ERR_OK;
+	if (strcmp(json_get_text(*file, "format"), VOTE_RECORD_FORMAT) == 0)
+		return ERR_OK;
+	err_set(text, ERR_CHECK_FAILED,
+		json_object_get(*file, "receipt")
+			? "%s is a receipt, not a vote record"
+			: "%s is not a vote record, or is truncated",
+		text_origin(path));
+	return err_advise(text, ERR_CHECK_FAILED,
+			  "save the record on the proposal's page, or with "
+			  "`bcai-gov tally NUMBER --save-record FILE`");
 }

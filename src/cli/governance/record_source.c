@@ -29,6 +29,18 @@ enum err record_recount(json_t **tally, struct bulletin *bulletin,
 	return e;
 }
 
+int record_fail(const struct cli *cli, enum err code,
+		const struct err_text *text)
+{
+	struct admin_error error;
+
+	if (!text->hint)
+		return cli_fail_code(cli, code, text->text);
+	cli_error_set(&error, code, text->text);
+	snprintf(error.hint, sizeof(error.hint), "%s", text->hint);
+	return cli_fail(cli, &error);
+}
+
 static void replace_node(struct cli *cli, const struct opened_record *r,
 			 uint64_t number)
 {
@@ -58,7 +70,7 @@ int record_open(struct cli *cli, struct opened_record *r)
 				   &text);
 	hidden_record_free(hidden);
 	if (e)
-		return cli_fail_code(cli, e, text.text);
+		return record_fail(cli, e, &text);
 	signature_report_gap(&r->gap, r->tally);
 	replace_node(cli, r, subject.number);
 	return CLI_EXIT_OK;

@@ -30,6 +30,10 @@ enum err record_recount(json_t **tally, struct bulletin *bulletin,
 			const struct recount_subject *subject,
 			struct err_text *text) MUST_USE;
 
+/* Like cli_fail_code, with any hint in `text`. */
+int record_fail(const struct cli *cli, enum err code,
+		const struct err_text *text);
+
 /* Verify the record of the proposal that the first argument names. It answers
  * all requests until record_close, which is needed after an error too. *r is
  * zeroed, except for a comparison in `report`. Returns an exit code, after

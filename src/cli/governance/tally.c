@@ -934,7 +934,7 @@ static int recount(struct cli *cli, const json_t *file, uint64_t number,
 	if (!e)
 		return verdict_emit(cli, tally, show_recount, &gap);
 	json_decref(tally);
-	return cli_fail_code(cli, e, text.text);
+	return record_fail(cli, e, &text);
 }
 
 static int recount_file(struct cli *cli, const char *path)
@@ -950,7 +950,7 @@ static int recount_file(struct cli *cli, const char *path)
 		e = cli_known_network(cli, &genesis, &text);
 	if (!e)
 		e = record_read_file(&file, path, &text);
-	code = e ? cli_fail_code(cli, e, text.text)
+	code = e ? record_fail(cli, e, &text)
 		 : recount(cli, file, number, &genesis);
 	json_decref(file);
 	return code;

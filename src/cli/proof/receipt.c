@@ -9,6 +9,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
+#include "cli/governance/record_source.h"
 #include "cli/proof/receipt_record.h"
 #include "cli/proof/receipt_texts.h"
 #include "cli/proof/tx.h"
@@ -392,7 +393,7 @@ static int cmd_RECEIPT_VERIFY(struct cli *cli)
 	if (!e)
 		return emit_facts(cli, v.report, &v.gap);
 	json_decref(v.report);
-	return cli_fail_code(cli, e, text.text);
+	return record_fail(cli, e, &text);
 }
 
 static const struct cli_option VERIFY_OPTIONS[] = {

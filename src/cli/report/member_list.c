@@ -1,10 +1,12 @@
 #include "cli/report/member_list.h"
 
 #include "base/arena.h"
+#include "base/fold.h"
 #include "cli/core/input.h"
 #include "cli/core/people.h"
 #include "cli/core/render.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -46,6 +48,37 @@ static const char *key_cell(const struct sheet *sheet, size_t row)
 	return !*key && people_hex_digits(name) ? name : key;
 }
 
+/* The form in which names are compared: "O'Neil-Roy, Zoë" becomes
+ * "zoe oneil roy". The caller frees it. */
+static char *name_form(const char *name)
+{
+	char *folded = people_fold(name);
+	char *comma = strchr(folded, ',');
+	const size_t size = strlen(folded) + 1;
+	char *ordered = mem_alloc(size);
+	size_t kept = 0;
+
+	if (comma && !strchr(comma + 1, ',')) {
+		*comma = '\0';
+		snprintf(ordered, size, "%s %s", comma + 1, folded);
+	} else {
+		memcpy(ordered, folded, size);
+	}
+	for (const char *at = ordered; *at; at++) {
+		if (strchr("-.", *at))
+			folded[kept++] = ' ';
+		else if (*at != '\'')
+			folded[kept++] = *at;
+	}
+	folded[kept] = '\0';
+	free(ordered);
+
+	char *form = fold_text(folded);
+
+	free(folded);
+	return form;
+}
+
 /* A damaged key must not weaken the comparison to the name unnoticed. */
 static enum err add_row(struct member_list *list, size_t row,
 			struct err_text *text)
@@ -60,7 +93,7 @@ static enum err add_row(struct member_list *list, size_t row,
 				  cell, sheet_title(list->sheet, PEOPLE_KEY));
 
 	char *name = people_name(list->sheet, row);
-	char *folded = people_fold(name);
+	char *folded = name_form(name);
 	char *key = people_fold(cell);
 
 	if (*key)
@@ -144,7 +177,7 @@ static size_t find_key(const struct member_list *list, const char *key)
 
 static struct match match_name(const struct member_list *list, const char *name)
 {
-	char *folded = people_fold(name);
+	char *folded = name_form(name);
 	const json_t *rows = json_object_get(list->names, folded);
 	struct match m = {LISTING_NAME, NO_ROW, 0};
 

@@ -136,6 +136,23 @@ static void put_comparison(json_t *report, const struct member_list *list,
 
 /* --- The verdict --- */
 
+/* The verdict's sentence on the list, if no member is doubted. */
+static json_t *list_summary(const json_t *comparison)
+{
+	const uint64_t keyless = json_get_number(comparison, "by_name") +
+				 json_get_number(comparison, "changed_keys");
+
+	if (!comparison)
+		return json_string("The members were not compared with a list "
+				   "(--members).");
+	if (keyless == 0)
+		return json_string("The member list has the signing key of "
+				   "every counted member.");
+	return json_format("Every counted member is on the member list, but "
+			   "for %s only the validators certify who signed.",
+			   show_some(keyless, "member"));
+}
+
 /* Returns whether the command fails, and then sets *error. */
 static bool put_verdict(const struct cli *cli, json_t *report,
 			struct proof_gap *gap, struct admin_error *error)
@@ -167,16 +184,15 @@ static bool put_verdict(const struct cli *cli, json_t *report,
 			 "may also use another name than in the list");
 		return true;
 	}
+
+	json_auto_t *summary = list_summary(comparison);
+
 	json_put(report, "verdict",
 		 *gap->why.text
 			 ? json_format("NOT PROVEN: %s.", gap->why.text)
-			 : json_format(
-				   "PROVEN, except for the facts that the "
-				   "checks mark as only certified. %s",
-				   comparison ? "Every counted member is on "
-						"the member list."
-					      : "The members were not compared "
-						"with a list (--members)."));
+			 : json_format("PROVEN, except for the facts that the "
+				       "checks mark as only certified. %s",
+				       json_string_value(summary)));
 	return verdict_refuses(cli, gap, error);
 }
 
@@ -247,8 +263,8 @@ static int cmd_VOTE_REPORT(struct cli *cli)
 		return report_on_record(cli, NULL);
 
 	const enum err e = member_list_read(cli, &list, path, &text);
-	const int code = e ? cli_fail_code(cli, e, text.text)
-			   : report_on_record(cli, &list);
+	const int code =
+		e ? record_fail(cli, e, &text) : report_on_record(cli, &list);
 
 	member_list_fini(&list);
 	return code;

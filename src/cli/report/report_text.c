@@ -101,7 +101,13 @@ static void add_cell(json_t *row, const json_t *member, const char *head,
 	json_decref(cell);
 }
 
-static json_t *cells_of_member(const json_t *report, const json_t *member)
+static bool is_signed(const json_t *member)
+{
+	return *json_get_text(member, "signing_key") != '\0';
+}
+
+static json_t *cells_of_member(const json_t *report, const json_t *member,
+			       bool lacks_signatures)
 {
 	const char *key = json_get_text(member, "account");
 	json_t *row = json_array();
@@ -118,6 +124,10 @@ static json_t *cells_of_member(const json_t *report, const json_t *member)
 	if (strcmp(json_get_text(report, "privacy"), "secret") != 0)
 		add_cell(row, member, "VOTE",
 			 json_string(json_get_text(member, "vote")));
+	if (lacks_signatures)
+		add_cell(
+			row, member, "SIGNATURE",
+			json_string(is_signed(member) ? "present" : "MISSING"));
 	if (json_object_get(report, "comparison"))
 		add_cell(row, member, "LIST",
 			 json_string(listing_text(listing_of(member))));
@@ -129,11 +139,16 @@ static json_t *cells_of_member(const json_t *report, const json_t *member)
 json_t *report_member_cells(const json_t *report)
 {
 	const json_t *members = json_object_get(report, "members");
-	json_t *rows = json_pack("[o]", cells_of_member(report, NULL));
+	json_t *rows = json_array();
+	bool lacks_signatures = false;
 
 	for (size_t i = 0; i < json_array_size(members); i++)
+		lacks_signatures |= !is_signed(json_array_get(members, i));
+	json_push(rows, cells_of_member(report, NULL, lacks_signatures));
+	for (size_t i = 0; i < json_array_size(members); i++)
 		json_push(rows,
-			  cells_of_member(report, json_array_get(members, i)));
+			  cells_of_member(report, json_array_get(members, i),
+					  lacks_signatures));
 	return rows;
 }
 
@@ -194,6 +209,20 @@ static void show_other_winners(const json_t *report, const json_t *winners)
 	puts(".");
 }
 
+static bool doubts_a_proxy(const json_t *report)
+{
+	const json_t *members = json_object_get(report, "members");
+
+	for (size_t i = 0; i < json_array_size(members); i++) {
+		const json_t *member = json_array_get(members, i);
+
+		if (json_get_flag(member, "doubted") &&
+		    json_get_number(member, "delegated") > 0)
+			return true;
+	}
+	return false;
+}
+
 static void show_influence(const json_t *report, const json_t *comparison)
 {
 	const json_t *could =
@@ -211,7 +240,9 @@ static void show_influence(const json_t *report, const json_t *comparison)
 		show_other_winners(
 			report, json_object_get(comparison, "other_winners"));
 	if (without && counts_heads(report) && !choice_in_election(report))
-		printf("Without them: %s for, %s against, %s abstaining.\n",
+		printf("Without them%s: %s for, %s against, %s abstaining.\n",
+		       doubts_a_proxy(report) ? " and the votes that they carry"
+					      : "",
 		       show_count(json_get_number(without, "for")),
 		       show_count(json_get_number(without, "against")),
 		       show_count(json_get_number(without, "abstain")));

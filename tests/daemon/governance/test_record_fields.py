@@ -633,6 +633,15 @@ def test_mistakes_name_their_cause(context: Context) -> None:
                            (("receipt", "verify", path, "--genesis-hash", genesis), "is a vote record, not a receipt"),
                            (("tally", "1", "--record", path, "--genesis-hash", "ab12-cd34"), "prints the full hash")):
         assert message in vote.net.cli(*words).data["error"]["message"]
+    receipt = vote.path.with_name("receipt.json")
+    receipt.write_text('{"receipt": "00"}')
+    for command in ("tally",), ("vote", "report"):
+        error = vote.net.cli(*command, "1", "--record", str(receipt), "--genesis-hash", genesis).data["error"]
+        assert "is a receipt, not a vote record" in error["message"] and "--save-record" in error["hint"]
+        error = vote.net.cli(*command, "2", "--record", path, "--genesis-hash", genesis).data["error"]
+        assert "check the proposal's number" in error["hint"]
+        error = vote.net.cli(*command, "1", "--record", path, "--data-dir", str(receipt.with_name("absent"))).data["error"]
+        assert "not from whoever sent the file" in error["hint"]
 
 
 def test_receipt_asks_about_another_key(context: Context) -> None:

@@ -198,6 +198,39 @@ def test_comparison_with_a_list(context: Context) -> None:
         assert auditor.could_change(*unlisted) is could, unlisted
 
 
+def test_names_and_signatures(context: Context) -> None:
+    """A register's spelling and namesakes do not stop the comparison, and the report shows whose signature is missing."""
+    net = club(context, 4, 1)
+    run(net, "delegate", "set", "p0", "--as", "p3")
+    number = open_vote(net, "p0", "Motion", "--privacy", "public")
+    cast(net, number, p0="for", p1="for", p2="against")
+    auditor = Auditor(context, net, number)
+    keyed = auditor.compare(*(f"p{i},{account(net, f'p{i}')}" for i in range(4)), code=0)
+    assert keyed["verdict"].endswith("has the signing key of every counted member.")
+    assert "SIGNATURE" not in auditor.text("vote", "report", "#")
+    record, path = forge(net, auditor.path), auditor.folder / "register.csv"
+    for key, name in {"p0": "Zoë O’Neil-Roy", "p1": "Ann B. Lee", "p2": "Bo Ek", "p3": "bo ek"}.items():
+        record[account_of(record, key)]["name"] = name.encode()
+    auditor.path.write_text(json.dumps(record.certified()))
+
+    def compare(*rows: str, code: int) -> Any:
+        path.write_text("\n".join(["name;number", *rows]), "utf-8")
+        return auditor.report("--members", str(path), code=code)
+
+    rows = ["ONEIL ROY, Zoe;1", "Lee,Ann B;2", "Bo Ek;3", "Ek, Bo;4"]
+    assert compare(*rows, code=0)["verdict"].endswith("for 4 members only the validators certify who signed.")
+    assert listings(compare("Lee Ann B;2", *rows[:1], *rows[2:], code=6))["Ann B. Lee"] == "no"
+    assert "two people" in compare("Bo Ek;", "Bo Ek;", code=1)["error"]["hint"]
+    compare(*rows[1:], code=6)
+    assert "Without them and the votes that they carry: 1 for, 1 against" in auditor.text("vote", "report", "#", "--members", str(path), code=6)
+
+    file, voter = json.loads(auditor.path.read_text()), auditor.report()["members"][1]
+    file["signatures"] = [row for row in file["signatures"] if row["voter"] != voter["index"]]
+    auditor.path.write_text(json.dumps(file))
+    marked, = (line for line in auditor.text("vote", "report", "#", code=6).split("\n") if "MISSING" in line)
+    assert marked.startswith(voter["name"])
+
+
 @pytest.mark.parametrize("privacy", ["public", "secret"])
 def test_influence_on_an_election(context: Context, privacy: str) -> None:
     """A secret vote's report depends only on the number of doubted votes, and has no member's choice."""
