@@ -266,8 +266,9 @@ def test_largest_file_passes_every_layer(context):
     def file(size):
         return dao.file([method(WRAPPER, "note", 1, text=("string", "x" * size))] * 64)
 
-    expect_in("bytes; the limit is", dao.submit(file(928), code=1)["error"]["message"])
-    dao.text("proposal", "submit", "--as", "henry_dao", "--title", "Notes", "--action", file(800))
+    again = ("--pay-again", "2-64")
+    expect_in("bytes; the limit is", dao.submit(file(928), *again, code=1)["error"]["message"])
+    dao.text("proposal", "submit", "--as", "henry_dao", "--title", "Notes", "--action", file(800), *again)
     vote_for(dao.net, [1])
     wait_outcome(dao.net, 1)
     expect("calls", dao.chain.balance(WRAPPER), 64)
