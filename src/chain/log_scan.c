@@ -153,18 +153,21 @@ void log_scan_take(struct log_scan *s, enum err e, const json_t *results,
 {
 	struct err_text reason = {""};
 	uint64_t head;
+	const bool lags =
+		!json_read_quantity(&head, json_array_get(results, AT_HEAD)) ||
+		head < s->page.to;
 
 	s->state = LOG_SCAN_READING;
 	if (e) {
 		(void)shrink(s);
 		take_outage(s, text->text);
-	} else if (!json_read_quantity(&head,
-				       json_array_get(results, AT_HEAD)) ||
-		   head < s->page.to) {
-		take_outage(s, "the RPC endpoint lacks the latest blocks");
-	} else if (is_refused(s, results, &reason)) {
+	} else if ((!lags || s->page.span > s->pager.span.good) &&
+		   is_refused(s, results, &reason)) {
 		if (!shrink(s))
 			fail(s, reason.text);
+	} else if (lags) {
+		/* It may have refused a size that it otherwise accepts. */
+		take_outage(s, "the RPC endpoint lacks the latest blocks");
 	} else {
 		take_page(s, results);
 	}

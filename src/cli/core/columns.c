@@ -298,7 +298,7 @@ static const struct {
 	{CLI_ANCHOR_LIST,
 	 "height,checkpoint,state_root,outcome_root,state,"
 	 "signed.weight,signed.needed,signed.validators,block,tx,"
-	 "relayer,fee_wei,signed,made_ms"},
+	 "relayer,fee_wei,signed,made"},
 	{CLI_CHAIN_DOCTOR, "name,ok,text,chain,warning"},
 	{CLI_CHAIN_SIGNERS, "node_id,weight,address,linked"},
 	{CLI_CHAIN_STATUS,
