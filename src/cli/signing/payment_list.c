@@ -197,6 +197,12 @@ static enum err read_row(struct list *l, struct action *a, size_t row,
 
 	if (e)
 		return e;
+	/* Other tables assume a decimal point in a comma-separated file. */
+	if (!sheet_decimal(s) && strchr(sheet_cell(s, row, AMOUNT), '.'))
+		return sheet_fail(s, row, text,
+				  "the point in the amount may separate "
+				  "thousands; use --decimal point or --decimal "
+				  "comma");
 	*a = (struct action){.kind = ACTION_TRANSFER,
 			     .transfer.chain = l->chain};
 	if (sheet_has(s, CHAIN_ID) &&

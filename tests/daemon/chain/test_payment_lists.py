@@ -20,7 +20,7 @@ from lib.output import plain
 pytestmark = pytest.mark.idle
 
 REFUSALS = {"otherChain": "but the payment is on", "otherAsset": "but the amount is paid in",
-            "unpayable": "may not be payable", "ambiguous": "may continue after the comma",
+            "unpayable": "may not be payable", "ambiguous": "the amount may",
             "type": "token_type must be"}
 
 
