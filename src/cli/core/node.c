@@ -3,6 +3,7 @@
 #include "admin/proven/proof.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/network_time.h"
 #include "cli/core/input.h"
 #include "cli/core/local_node.h"
 #include "cli/core/network_rules.h"
@@ -18,6 +19,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+
+#define CLOCK_TOLERANCE_MS 2000U
 
 #define FETCH_WAIT_MS 5000u
 #define PROBE_MS      1000u
@@ -137,6 +140,24 @@ enum err cli_ask_raw(struct cli *cli, const char *method, json_t *params,
 	return call_socket(cli, method, params, result, error);
 }
 
+/* Measure deadlines with the node's corrected clock if this machine's clock is
+ * wrong. `network` has block time if that is later, so it only raises the
+ * question, and node.status decides. */
+static void follow_node_clock(struct cli *cli, const json_t *network)
+{
+	const uint64_t node_ms = json_get_number(network, "now_ms");
+	const uint64_t wall_ms = clock_wall_ms();
+	json_auto_t *status = NULL;
+	struct admin_error error;
+
+	network_time_correct(0);
+	if (!saved_responses_are_used() &&
+	    (clock_span_ms(node_ms, wall_ms) > CLOCK_TOLERANCE_MS ||
+	     clock_span_ms(wall_ms, node_ms) > CLOCK_TOLERANCE_MS) &&
+	    !cli_ask_raw(cli, "node.status", NULL, &status, &error))
+		network_time_correct(json_get_number(status, "now_ms"));
+}
+
 enum err cli_check_protocol(struct cli *cli, struct admin_error *error)
 {
 	json_auto_t *network = NULL;
@@ -149,6 +170,8 @@ enum err cli_check_protocol(struct cli *cli, struct admin_error *error)
 	if (!e)
 		e = rules_check_protocol(network, error);
 	cli->knows_protocol = !e;
+	if (!e)
+		follow_node_clock(cli, network);
 	return e;
 }
 

@@ -1,6 +1,6 @@
 #include "cli/governance/calls.h"
 
-#include "base/clock.h"
+#include "base/network_time.h"
 #include "cli/core/render.h"
 #include "cli/signing/obstacle.h"
 #include "cli/signing/sign.h"
@@ -42,7 +42,7 @@ void calls_show_repetition(const json_t *tally)
 		printf("call     the quorum was halved %s, after as many "
 		       "attempts that missed it\n",
 		       show_some(halvings, "time"));
-	if (until_ms > clock_wall_ms())
+	if (until_ms > network_time_ms())
 		printf("repeat   for a second call with half the quorum, %s "
 		       "before %s\n",
 		       json_object_get(tally, "election")

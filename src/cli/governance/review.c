@@ -1,6 +1,6 @@
 #include "cli/governance/review.h"
 
-#include "base/clock.h"
+#include "base/network_time.h"
 #include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
@@ -45,7 +45,7 @@ void review_show(const json_t *o)
 		printf("passed    final on %s, unless an appeal succeeds\n",
 		       show_time(json_get_number(review, "waits_until_ms")));
 	if (review_shows_waiting(o) && appeal == 0 &&
-	    until_ms > clock_wall_ms())
+	    until_ms > network_time_ms())
 		printf("appeal    possible until %s: bcai-gov proposal appeal "
 		       "%" PRIu64 "\n",
 		       show_time(until_ms), json_get_number(o, "proposal"));

@@ -4,6 +4,7 @@
 #include "admin/json/hidden_json.h"
 #include "admin/proven/recount.h"
 #include "base/clock.h"
+#include "base/network_time.h"
 #include "base/text.h"
 #include "base/u128.h"
 #include "cli/core/amounts.h"
@@ -487,7 +488,7 @@ static void show_carriers(struct cli *cli, const json_t *tally)
 /* What is over is so by the network's clock, whatever ours says. */
 static void show_when(const char *what, uint64_t at, bool is_over)
 {
-	uint64_t now = clock_wall_ms();
+	uint64_t now = network_time_ms();
 	bool ago = is_over || at <= now;
 
 	printf("   %s %s (%s%s)", what, show_time(at),
@@ -537,7 +538,7 @@ void tally_show_overdue(struct cli *cli, const json_t *o, int indent)
 	show_token_outage(cli, indent);
 
 	const uint64_t end_ms = json_get_number(o, "voting_end_ms");
-	const uint64_t now_ms = clock_wall_ms();
+	const uint64_t now_ms = network_time_ms();
 
 	if (now_ms < end_ms)
 		return;
@@ -602,7 +603,7 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 		fputs("   waits for the chair", stdout);
 	else if (strcmp(state, "submitted") == 0 &&
 		 json_is_null(json_object_get(o, "vote_key")) &&
-		 json_get_number(o, "voting_start_ms") <= clock_wall_ms())
+		 json_get_number(o, "voting_start_ms") <= network_time_ms())
 		fputs("   opens when its trustees have generated the key",
 		      stdout);
 	else if (strcmp(state, "submitted") == 0)

@@ -1,7 +1,7 @@
 #include "cli/governance/voter_power.h"
 
 #include "cli/core/amounts.h"
-#include "base/clock.h"
+#include "base/network_time.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/members/explain.h"
@@ -152,7 +152,7 @@ static void show_heading(const json_t *vote)
 		puts("opens       when the meeting's chair opens it");
 	else if (strcmp(state, "submitted") == 0 &&
 		 *json_get_text(vote, "privacy") &&
-		 json_get_number(vote, "voting_start_ms") <= clock_wall_ms())
+		 json_get_number(vote, "voting_start_ms") <= network_time_ms())
 		puts("opens       as soon as its trustees have generated the "
 		     "key");
 	else if (strcmp(state, "submitted") == 0)

@@ -278,6 +278,8 @@ static void name_others(const struct node *n, char *out, size_t size)
 			 wrong - NAMED_MAX);
 }
 
+#define OWN_CLOCK "; this machine is %s the median"
+
 bool clocks_look(const struct node *n, char *out, size_t size)
 {
 	char others[ERR_TEXT_BYTES], text[APART_BYTES], early[EARLY_BYTES];
@@ -294,10 +296,15 @@ bool clocks_look(const struct node *n, char *out, size_t size)
 	wrong = clocks_is_wrong(ahead, drift_ms(n));
 	name_others(n, others, sizeof(others));
 	if (n->clocks.is_split) {
+		char own[APART_BYTES + sizeof(OWN_CLOCK)] = "";
+
+		if (wrong)
+			snprintf(own, sizeof(own), OWN_CLOCK,
+				 apart_text(text, ahead));
 		snprintf(out, size,
 			 "the validators' clocks disagree, and either group "
-			 "may be wrong; check the date on every validator%s",
-			 others);
+			 "may be wrong; check the date on every validator%s%s",
+			 own, others);
 		return false;
 	}
 	then = is_block_early(n, early) ? "; " : "";

@@ -1,6 +1,8 @@
 """Clocks that jump."""
 
+import os
 import re
+import subprocess
 import time
 
 import pytest
@@ -130,6 +132,19 @@ def test_clock_idle(context):
                lambda: victim.rpc("node.ready")["ready"])
 
 
+def test_deadlines_on_a_fast_machine(context):
+    """The command line measures a deadline with its node's corrected clock."""
+    net, _ = start(context)
+    clock = Clock(context)
+    number = net.propose("proposer", title="Still open")
+    net.wait_state(number, "voting")
+    victim = restart(net, 3, clock, 400 * 24 * 3600)
+    wait_measured(victim, "ahead of the validators' median time")
+    text = subprocess.run([os.path.join(context.build, "bcai-gov"), "--socket", victim.socket, "tally", str(number)],
+                          env=clock.environment, capture_output=True, text=True, check=True, timeout=60).stdout
+    assert "closes" in text and " ago" not in text and "overdue" not in text, text
+
+
 def test_clock_even_split(context):
     """With two of four clocks behind, no validator blames one group."""
     net = context.network()
@@ -139,6 +154,7 @@ def test_clock_even_split(context):
     for node in net.nodes:
         wait_measured(node, "either group may be wrong")
     expect_finding(net.nodes[3], "health", False, "check the date on every validator")
+    expect_finding(net.nodes[0], "health", False, "this machine is ")
     assert "roll back" not in net.nodes[0].log()
     clock.set(0)
     wait_measured(net.nodes[0], "agrees")
