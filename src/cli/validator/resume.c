@@ -22,6 +22,11 @@ static const char DOUBLE_SIGN[] = "A silent validator may have a vote that "
 				  "          is safe only while confirming and "
 				  "faulty validators together have\n"
 				  "          less than a third of the weight.";
+static const char RESTORE_INSTEAD[] =
+	"To keep the later ballots, do not confirm, but restore that backup,\n"
+	"          even if a newer file exists. Find the symptom under \"A "
+	"node has\n"
+	"          returned to old data\" in doc/operations/recovery.md.";
 static const char ROLLBACK[] =
 	"A rollback: blocks that this node lacks are abandoned with their\n"
 	"          ballots, and a gap is reported. To keep them, restore a "
@@ -57,6 +62,8 @@ static void print_report(FILE *out, const json_t *o)
 	for (size_t i = 0; i < json_array_size(silent); i++)
 		fprintf(out, "silent    %s\n",
 			json_get_text(json_array_get(silent, i), "label"));
+	if (has(o, "evidence", "later-backup"))
+		fprintf(out, "instead   %s\n", RESTORE_INSTEAD);
 	if (!has(o, "risk", "none"))
 		fprintf(out, "risk      %s\n",
 			has(o, "risk", "rollback") ? ROLLBACK : DOUBLE_SIGN);

@@ -67,6 +67,17 @@ static void refine(struct node_alert *a, const struct readings *r)
 				   "failure");
 }
 
+/* A validator that is its own quorum needs no peer. It counts as isolated only
+ * while it does not sign, so the alert must name that cause. */
+static void explain_lone_validator(struct node_alert *a, const struct node *n)
+{
+	char reason[ERR_TEXT_BYTES];
+
+	if (epoch_is_own_quorum(n, &n->voters) && recovery_explain(n, reason))
+		snprintf(a->sentence, sizeof(a->sentence),
+			 "This validator is not signing: %s", reason);
+}
+
 static void name_alert(struct node_alert *out, enum rule_id id, size_t series)
 {
 	*out = (struct node_alert){
@@ -87,6 +98,8 @@ static void describe(struct node_alert *out, const struct node *n,
 	snprintf(out->label, sizeof(out->label), "%s", label ? label : "");
 	rule_sentence(out->sentence, out->rule, v->value, label);
 	refine(out, monitor_latest(n));
+	if (id == RULE_NODE_ISOLATED)
+		explain_lone_validator(out, n);
 	if (id == RULE_DECISION_NOT_EXECUTED)
 		failed_decisions_describe(out->sentence, n, (unsigned)v->value);
 	control_watch_describe(out->sentence, n, id, series);

@@ -201,7 +201,9 @@ void recovery_report(void *node, struct recovery_report *out)
 				 "history of \"bcai-gov health\"",
 				 history_conflict(n));
 	else if (evidence == DOUBT_NONE && r->backups.waits)
-		diagnosis_append(out->text, WAITS_FOR_LIST);
+		diagnosis_append(out->text, WAITS_FOR_LIST
+				 "; the wait ends automatically, and no "
+				 "confirmation shortens it");
 	else
 		describe(n, evidence, out->text);
 	if (evidence == DOUBT_NONE && history_conflict(n) == 0)

@@ -40,11 +40,16 @@ def test_a_later_backup_stops_signing_until_one_confirmation(context: Context) -
     start = later.name.rsplit("-", 3)[0]
     later.with_name(f"{start}.backup").touch()
     later.with_name(f"{start}-00000000-9999-00000000.backup").touch()
+    site.configure("alert_drill_s: 1")
     with site.started() as node:
         wait_until("the node names the backup", 60, lambda: any(
             row["name"] == "signing" and not row["ok"] and later.name in row["text"]
             for row in node.rpc("node.health")["checks"]))
         assert not node.rpc("node.ready")["ready"]
+        wait_until("the alert names the backup, not the peers", 60, lambda: any(
+            row["name"] == "NodeIsolated" and later.name in row["text"]
+            for row in node.rpc("node.alerts")["alerts"]))
+        assert "do not confirm, but restore that backup" in site("validator", "resume", expect=3).err
         assert site("validator", "resume", "--yes").data["evidence"] == "later-backup"
         wait_until("the gap is recorded", 60, lambda: site("tally", 1).data.get("restored_ms"))
     with site.running():
