@@ -33,6 +33,7 @@ struct anchor_watch {
 	struct anchor_log log;
 	struct anchor_reader reader;
 	struct anchor_check check;
+	struct anchor_horizon horizon;
 	enum { WATCH_IDLE, WATCH_READ, WATCH_WAIT, WATCH_COMPARE } step;
 
 	/* Monotonic times. */
@@ -52,7 +53,6 @@ struct anchor_watch {
 	enum anchor_verdict verdict;
 	struct err_text text;
 	uint64_t newest_made_ms;	   /* 0: no anchor matches */
-	uint64_t compared_final;	   /* log.final */
 	uint64_t overdue, overdue_made_ms; /* a height, or 0 */
 };
 
@@ -226,7 +226,6 @@ static void conclude(struct anchor_watch *w)
 		log_warn(CHAIN, "%s: %s", w->chain->name, w->text.text);
 	w->has_verdict = true;
 	w->newest_made_ms = w->check.newest_made_ms;
-	w->compared_final = w->log.final;
 	w->overdue = 0;
 	if (unsent && w->began_wall_ms > unsent->made_ms + OVERDUE_MS) {
 		w->overdue = unsent->data.height;
@@ -237,15 +236,13 @@ static void conclude(struct anchor_watch *w)
 	end_pass(w);
 }
 
-/* A node that is in sync can still lag by a few blocks. An anchor above its
- * height is therefore absent only if the previous pass has missed it too. */
 static void compare_slice(struct anchor_watch *w)
 {
 	const struct anchor_history history = {
 		.find = find,
 		.context = w,
 		.gap = gap_last(client_governance(w->chain)),
-		.current_to = w->compared_final,
+		.current_to = w->horizon.current_to,
 	};
 
 	if (anchor_check_step(&w->check, &w->log, &history, SLICE_ANCHORS))
@@ -273,6 +270,10 @@ static void on_response(void *context, enum err e, const json_t *results,
 		end_pass(w);
 		return;
 	}
+	anchor_horizon_advance(
+		&w->horizon, w->log.final,
+		ledger_last_block(w->chain->main->host.ledger)->time_ms,
+		w->began_wall_ms);
 	w->check = (struct anchor_check){.next = 0};
 	w->step = WATCH_COMPARE;
 }

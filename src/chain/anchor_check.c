@@ -6,6 +6,15 @@
 
 /* ---- Comparison ---- */
 
+void anchor_horizon_advance(struct anchor_horizon *h, uint64_t final,
+			    uint64_t ledger_ms, uint64_t now_ms)
+{
+	if (ledger_ms >= h->seen_ms)
+		*h = (struct anchor_horizon){h->seen_final, final, now_ms};
+	else if (now_ms < h->seen_ms) /* The clock was corrected. */
+		h->seen_ms = now_ms;
+}
+
 enum anchor_presence anchor_presence_of(const struct logged_anchor *a,
 					const struct chain_anchor *record,
 					uint64_t checkpoint_height,

@@ -29,6 +29,18 @@ struct anchor_history {
 	uint64_t current_to;
 };
 
+/* The `current_to` of a running node. Start with zeros. */
+struct anchor_horizon {
+	uint64_t current_to;
+	uint64_t seen_final, seen_ms; /* the candidate, and when it was read */
+};
+
+/* Call after reading the chain up to the finalised block `final`. That block
+ * counts once the ledger has a block that is newer than the reading, because a
+ * node whose peers are cut off with it also considers itself in sync. */
+void anchor_horizon_advance(struct anchor_horizon *h, uint64_t final,
+			    uint64_t ledger_ms, uint64_t now_ms);
+
 /* For `find`. `record` is the ledger's anchor at that height, or NULL.
  * `checkpoint_height` is that of any checkpoint in the history. */
 enum anchor_presence anchor_presence_of(const struct logged_anchor *a,

@@ -298,6 +298,12 @@ static void take_head(struct anchor_reader *r, const json_t *results)
 		     "the RPC endpoint did not return the gateway's state");
 		return;
 	}
+	/* A finalised block is never reverted, so its anchors must be kept. */
+	if (r->head < r->log->final) {
+		fail(r, ERR_CHAIN_ANSWER,
+		     "the RPC endpoint lacks blocks that were finalised");
+		return;
+	}
 	r->is_foreign = !hash_is_zero(&binding.network) &&
 			!hash_equal(&binding.network, &r->log->genesis);
 	r->final = final_block(r, json_array_get(results, AT_FINAL));

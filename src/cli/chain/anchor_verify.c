@@ -143,7 +143,8 @@ static int take_checkpoint(struct check *c)
 		add_finding(c->findings, "signed", false, "%s", text.text);
 	else if (!failed)
 		check_signatures(c, shown, &voters);
-	if (!c->by_genesis)
+	/* With --node, the light client has proven the checkpoint. */
+	if (!c->by_genesis && !c->cli->remote)
 		not_proven(c,
 			   "the validator set was taken from the node without "
 			   "verification",
@@ -281,9 +282,18 @@ static void report_history(struct check *c, const struct anchor_check *all)
 	struct err_text text = {""};
 	const enum anchor_verdict verdict =
 		anchor_check_verdict(all, &c->log, &text);
+	/* A site could copy the gateway's events into its list of anchors. */
+	const bool is_claim = verdict == ANCHORS_MATCH && c->cli->remote;
 
-	c->history = anchor_verdict_name(verdict);
-	if (verdict == ANCHORS_NONE)
+	c->history =
+		anchor_verdict_name(is_claim ? ANCHORS_NOT_PROVEN : verdict);
+	if (is_claim)
+		not_proven(c,
+			   "the site reports every anchor, but cannot prove "
+			   "that its history contains the earlier ones",
+			   "run the command without --node on a node of your "
+			   "own; `bcai-gov join --anchor` sets up an observer");
+	else if (verdict == ANCHORS_NONE)
 		not_proven(c, text.text,
 			   "the first anchor follows the next ended proposal; "
 			   "`bcai-gov anchor status` shows its progress");

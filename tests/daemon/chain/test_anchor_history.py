@@ -14,6 +14,7 @@ from lib.decisions import VOTERS, propose
 from lib.endpoint import EndPoint
 from lib.joining import Joiner, Source, certified
 from lib.network import Network, Node
+from lib.remote import Member
 
 pytestmark = pytest.mark.idle
 
@@ -130,6 +131,8 @@ def test_unrecorded_rollback(context: Context) -> None:
             {**value, "result": []} if isinstance(value.get("result"), list) else value)
         expect_in("all logs", verify(node, "not_proven", "--endpoint", point.url)["error"]["hint"])
         joiner.is_refused([node], anchor_option(net, point.url), CHECK_FAILED, "not proven")
+    site = Member(net)("anchor", "verify", "--endpoint", chain.url, expect=CHECK_FAILED)
+    expect("the verdict on a site", site.data["history"], "not_proven")
     wait_row(net, node, f"up to height {lost}; the newest is")
 
     node.stop()

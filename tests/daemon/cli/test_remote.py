@@ -141,7 +141,9 @@ def test_remote_reads_as_the_socket(context):
         words = ["watch", "ballot", "tx", "--from", "1", "--count", "9"]
         expect("events", member(*words).out, net.nodes[0].cli(*words).out)
         expect("the status", "not proven: node.status" in member("status").err, True)
-        member("anchor", "verify")
+        anchor = member("anchor", "verify", expect=6).data
+        expect("the anchor's checks", [row["ok"] for row in anchor["checks"]], [True] * 4)
+        expect("the missing proof", "journal" in anchor["error"]["message"], True)
         hasty = member("vote", "2", "for", "--as", "v1", "--wait", "accepted")
         expect("without waiting", "that it was accepted" in hasty.err, True)
         refuses(member, [

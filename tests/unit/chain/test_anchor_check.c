@@ -118,7 +118,7 @@ static json_t *result_of(const json_t *request, size_t index)
 			  : words(world.network, 5);
 }
 
-static void read_log(bool from_start)
+static enum err read_log(bool from_start)
 {
 	struct anchor_reader r;
 
@@ -136,8 +136,8 @@ static void read_log(bool from_start)
 		json_decref(requests);
 		json_decref(results);
 	}
-	assert_int_equal(r.error, ERR_OK);
 	anchor_reader_fini(&r);
+	return r.error;
 }
 
 /* ---- The history ---- */
@@ -158,7 +158,7 @@ static enum anchor_presence find(void *context, const struct logged_anchor *a,
 /* A pass as a node makes it. */
 static void expect(enum anchor_verdict verdict, const char *text)
 {
-	read_log(false);
+	assert_int_equal(read_log(false), ERR_OK);
 	world.check = (struct anchor_check){.next = 0};
 	while (!anchor_check_step(&world.check, &world.log, &world.history, 2))
 		;
@@ -228,6 +228,22 @@ static void only_a_node_that_is_not_in_sync_is_behind(void **state)
 	expect(ANCHORS_CONTRADICTED, "anchor 20,");
 }
 
+static void a_ledger_without_new_blocks_accuses_nobody(void **state)
+{
+	struct anchor_horizon h = {.current_to = 0};
+
+	(void)state;
+	anchor_horizon_advance(&h, 7, 100, 1000);
+	anchor_horizon_advance(&h, 8, 100, 2000);
+	anchor_horizon_advance(&h, 9, 999, 3000);
+	assert_int_equal(h.current_to, 0);
+	anchor_horizon_advance(&h, 10, 1000, 9000);
+	assert_int_equal(h.current_to, 7);
+	anchor_horizon_advance(&h, 11, 3999, 4000);
+	anchor_horizon_advance(&h, 12, 4000, 5000);
+	assert_int_equal(h.current_to, 10);
+}
+
 static void a_gap_explains_nothing_after_the_next_anchor(void **state)
 {
 	(void)state;
@@ -267,7 +283,7 @@ static void anchors_of_other_networks_are_ignored(void **state)
 	expect(ANCHORS_MATCH, "up to height 10");
 	hand_over(OTHER);
 	store_anchor(7);
-	read_log(true);
+	assert_int_equal(read_log(true), ERR_OK);
 	expect(ANCHORS_MATCH, "up to height 10");
 }
 
@@ -280,7 +296,7 @@ static void omitted_logs_prove_nothing_but_a_contradiction(void **state)
 	make_anchor(20, 200);
 	expect(ANCHORS_NOT_PROVEN, "omits old logs");
 	world.oldest_block = 0;
-	read_log(true);
+	assert_int_equal(read_log(true), ERR_OK);
 	expect(ANCHORS_MATCH, "up to height 20");
 	world.last_anchor = 30;
 	expect(ANCHORS_NOT_PROVEN, "omits the event of anchor 30");
@@ -297,6 +313,21 @@ static void an_anchor_that_the_chain_reverts_is_forgotten(void **state)
 	expect(ANCHORS_CONTRADICTED, "anchor 5,");
 	json_array_remove(world.logs, json_array_size(world.logs) - 1);
 	expect(ANCHORS_MATCH, "up to height 10");
+}
+
+static void an_endpoint_that_lags_does_not_erase_a_contradiction(void **state)
+{
+	(void)state;
+	make_anchor(10, 100);
+	store_anchor(20);
+	world.checkpoint_height = 21;
+	expect(ANCHORS_CONTRADICTED, "anchor 20,");
+	world.final = --world.head;
+	world.last_anchor = 10;
+	assert_int_equal(read_log(false), ERR_CHAIN_ANSWER);
+	world.head++;
+	make_anchor(30, 300);
+	expect(ANCHORS_CONTRADICTED, "anchor 20,");
 }
 
 static void
@@ -335,11 +366,13 @@ TEST_SUITE(test_anchor_check)
 		TEST(a_later_anchor_does_not_hide_a_rollback),
 		TEST(a_false_outcome_root_is_a_contradiction),
 		TEST(only_a_node_that_is_not_in_sync_is_behind),
+		TEST(a_ledger_without_new_blocks_accuses_nobody),
 		TEST(a_gap_explains_nothing_after_the_next_anchor),
 		TEST(a_dropped_anchor_is_still_named),
 		TEST(anchors_of_other_networks_are_ignored),
 		TEST(omitted_logs_prove_nothing_but_a_contradiction),
 		TEST(an_anchor_that_the_chain_reverts_is_forgotten),
+		TEST(an_endpoint_that_lags_does_not_erase_a_contradiction),
 		TEST(a_saved_log_reads_only_new_blocks_and_notices_a_restore),
 	};
 
