@@ -126,5 +126,14 @@ enum err join_run(struct join_result *out, const struct join_order *order,
 		e = full_history_check(s, text);
 	join_peers_close(&s);
 	snapshot_file_close(&file);
+	/* The next run would resume this snapshot and repeat the verdict,
+	 * although a newer state may decide it. */
+	if ((e == ERR_NOT_PROVEN || e == ERR_CHECK_FAILED) &&
+	    out->audit.is_done && !out->audit.needs_consent) {
+		const enum err removal =
+			file_remove_tree(order->data_dir, JOIN_SNAPSHOT, text);
+
+		return removal ? removal : e;
+	}
 	return e;
 }

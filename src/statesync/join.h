@@ -97,7 +97,8 @@ struct join_result {
 };
 
 /* Run state sync. Once the snapshot is fully verified, it replaces any existing
- * store. Downloaded data is kept for the next run, until join_end().
+ * store. Downloaded data is kept for the next run, until join_end(), unless the
+ * comparison with the anchors refuses it.
  *
  *   ERR_CHECK_FAILED  peers contradict a trusted checkpoint or each other, or
  *                     cannot be compared with it; `text` names the peers

@@ -745,6 +745,13 @@ static int fail(const struct joining *j, enum err e)
 				: "try again later or with more peers, or use "
 				  "--trust instead of --anchor");
 	}
+	if (e == ERR_CHECK_FAILED && j->result.inconclusive &&
+	    j->order.anchors && j->order.witness_count == 1)
+		return cli_fail_with(
+			j->cli, e, j->text.text,
+			"the peers may be behind, may have pruned that height, "
+			"or may have rolled the network back; name more peers, "
+			"or repeat the command after the next transaction");
 	if (e == ERR_CHECK_FAILED && j->result.inconclusive)
 		return cli_fail_with(
 			j->cli, e, j->text.text,
