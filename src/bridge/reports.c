@@ -746,9 +746,10 @@ static void say_forged(struct err_text *out, const struct sighting *s)
 	}
 	err_set(out, ERR_CHAIN_CONTRACTS,
 		"the gateway accepted anchor %" PRIu64
-		", which this network did not create: the \"chain\" keys that "
-		"signed it are stolen; remove it with a constitutional "
-		"proposal that calls dropAnchor",
+		", which this network did not create: the \"chain\" keys are "
+		"stolen, or the network has returned to old data; after a "
+		"theft, remove it with a constitutional proposal that calls "
+		"dropAnchor",
 		s->report.number);
 }
 

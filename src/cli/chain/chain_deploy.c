@@ -102,7 +102,8 @@ static enum err take_options(struct deploy *d)
 	if (!cli_option(cli, "endpoint") ||
 	    (!d->is_own && !cli_option(cli, "payer")))
 		return err_set(&d->text, ERR_USAGE,
-			       "--endpoint URL and --payer KEY are required");
+			       "--endpoint URL and --payer KEY are required; a "
+			       "validator can omit --payer with --anchor-only");
 	e = take_address(d, "token", &d->token);
 	if (!e)
 		e = take_address(d, "token-holder", &d->plan.holder);
