@@ -11,10 +11,12 @@
 /* Errors of file_replace. */
 enum err backup_mark_keep(const char *dir, uint64_t time_ms,
 			  struct err_text *text) MUST_USE;
-/* The same for a backup with the node's keys, without the lock. */
-enum err backup_mark_keys(const char *dir, uint64_t time_ms,
+/* Record a backup with the node's keys, without the lock. `chain_key` is the
+ * address of the chain key in it, or "". */
+enum err backup_mark_keys(const char *dir, const char *chain_key,
 			  struct err_text *text) MUST_USE;
 bool backup_mark_has_keys(const char *dir);
+bool backup_mark_has_chain_key(const char *dir, const char *chain_key);
 /* Returns 0 if the file is missing or invalid. */
 uint64_t backup_mark_read(const char *dir);
 

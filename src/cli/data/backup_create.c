@@ -14,6 +14,7 @@
 #include "cli/core/local_node.h"
 #include "cli/core/options.h"
 #include "cli/data/backup_recipients.h"
+#include "cli/data/backup_state.h"
 #include "cli/data/backup_stream.h"
 #include "cli/data/backup_verify.h"
 #include "cli/data/db_check.h"
@@ -464,7 +465,7 @@ static enum err tell_running(struct cli *cli, struct err_text *text)
 
 /* Update the metric of the last backup. A failure does not affect the
  * backup. */
-static void tell_node(struct cli *cli, bool has_keys)
+static void tell_node(struct cli *cli, bool has_keys, const char *chain_key)
 {
 	struct err_text text = {""};
 	enum err e = cli->client ? tell_running(cli, &text)
@@ -472,7 +473,7 @@ static void tell_node(struct cli *cli, bool has_keys)
 						    clock_wall_ms(), &text);
 
 	if (!e && has_keys)
-		e = backup_mark_keys(cli->data_dir, clock_wall_ms(), &text);
+		e = backup_mark_keys(cli->data_dir, chain_key, &text);
 	if (e)
 		cli_note(cli,
 			 "the time of this backup could not be recorded on the "
@@ -485,6 +486,7 @@ int backup_create(struct cli *cli, const char *path, json_t **result,
 {
 	const uint64_t began_us = clock_mono_us();
 	struct creating c = {.cli = cli};
+	char chain_key[EVM_ADDRESS_TEXT_BYTES];
 	struct err_text text = {""};
 	enum err e = backup_check_key_options(cli, &text);
 
@@ -495,10 +497,12 @@ int backup_create(struct cli *cli, const char *path, json_t **result,
 		snprintf(c.rotated_path, sizeof(c.rotated_path), "%s", path);
 		path = c.rotated_path;
 	}
+	/* First, so that a key which is replaced meanwhile does not count. */
+	backup_state_chain_key(chain_key, cli->data_dir, true);
 	if (!e)
 		e = create(&c, path, &text);
 	if (!e) {
-		tell_node(cli, c.has_keys);
+		tell_node(cli, c.has_keys, chain_key);
 		seeds_warn(cli,
 			   "backups contain no trustee seeds, so a node that "
 			   "is restored elsewhere cannot help to open "

@@ -180,6 +180,16 @@ void backup_state_chain_key(char out[EVM_ADDRESS_TEXT_BYTES],
 		evm_address_format(out, &info.address);
 }
 
+bool backup_state_lacks_chain_key(const char *data_dir)
+{
+	json_auto_t *state = site_read_record(data_dir, BACKUP_STATE_FILE);
+	char current[EVM_ADDRESS_TEXT_BYTES];
+
+	backup_state_chain_key(current, data_dir, true);
+	return current[0] && !backup_mark_has_chain_key(data_dir, current) &&
+	       strcmp(json_get_text(state, "chain_key"), current) != 0;
+}
+
 void backup_state_resume(const struct cli *cli, const struct history_end *end,
 			 bool with_keys)
 {

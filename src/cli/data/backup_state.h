@@ -44,6 +44,8 @@ bool backup_state_has_keys(const char *data_dir);
 /* The address of the chain key in a backup of the directory, or "". */
 void backup_state_chain_key(char out[EVM_ADDRESS_TEXT_BYTES],
 			    const char *data_dir, bool with_keys);
+/* Whether the directory has a chain key that no recorded backup includes. */
+bool backup_state_lacks_chain_key(const char *data_dir);
 /* Create a missing record from a restored backup. Withdrawals and new chain
  * keys wait for backups only if it exists, and a new machine can be lost too.
  */

@@ -157,7 +157,8 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	 "Reason why the node stopped itself, kept until the next start"},
 	{"backed-up", "Time of the last backup that was written and verified"},
 	{"backed-up-keys",
-	 "Time of the last such backup that included the keys"},
+	 "Mark of a backup with the keys; contains the address of its chain "
+	 "key, if any"},
 	{"clock-synchronised", "Mark that this machine has had a synchronised "
 			       "clock, for clock_jumps: auto"},
 	{"backup.pass",

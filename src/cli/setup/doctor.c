@@ -530,6 +530,21 @@ static void check_backup_keys(struct cli *cli, json_t *list,
 		add_finding_warning(list, "backup", "%s", cause);
 }
 
+/* A backup from before `chain prepare` or `key rotate chain` restores a node
+ * that cannot sign for the gateway. */
+static void check_backup_chain_key(const struct cli *cli, json_t *list,
+				   uint64_t validators)
+{
+	if (validators < VALIDATORS_WITH_SPARE &&
+	    backup_state_has_keys(cli->data_dir) &&
+	    backup_state_lacks_chain_key(cli->data_dir))
+		add_finding_warning(
+			list, "backup",
+			"no recorded backup includes the current chain key, "
+			"without which the network can neither anchor nor move "
+			"funds; run backup create FILE --with-keys");
+}
+
 /* The alert BackupOld waits two days, which is too long for the only copy, and
  * it counts backups without keys. */
 static void check_first_backup(struct cli *cli, json_t *list,
@@ -554,6 +569,7 @@ static void check_first_backup(struct cli *cli, json_t *list,
 				  "up");
 	else if (has_backup)
 		check_backup_keys(cli, list, validators);
+	check_backup_chain_key(cli, list, validators);
 }
 
 static const char *exit_advice(const struct cli *cli,

@@ -221,6 +221,11 @@ def test_doctor_counts_only_a_backup_with_keys(context: Context) -> None:
         assert "no recorded backup includes it" in findings()
         assert site("backup", "create", site.home / "full").data["has_keys"]
         assert findings() == ""
+        site("chain", "prepare")
+        site("backup", "create", site.home / "later-ledger", "--without-keys")
+        assert "includes the current chain key" in findings()
+        site("backup", "create", site.home / "later-full")
+        assert findings() == ""
         (site.folder / "backup.pass.not-copied").touch()
         assert "delete backup.pass.not-copied" in findings() and not site.failures("backup")
 
