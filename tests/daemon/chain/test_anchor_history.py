@@ -140,6 +140,10 @@ def test_unrecorded_rollback(context: Context) -> None:
     node.wait_ready()
     assert node.height() < lost
     expect_in(f"anchor {lost},", verify(node, "contradicted")["checks"][0]["text"])
+    # This attempt downloads a state below the anchor, which the later attempts must not reuse.
+    assert int(certified(node)["height"]) < lost
+    early = joiner.join("refused", [node], *anchor_option(net), expect=CHECK_FAILED)
+    expect_in("rolled the network back", early.data["error"]["hint"])
     pass_height(node, lost)
     assert anchor_a_result(net) > lost
     verify(node, "contradicted")
