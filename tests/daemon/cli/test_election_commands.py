@@ -195,7 +195,7 @@ def test_election_ballots(context: Context) -> None:
     ]])
     refuses(node.cli, [
         (["election", "vote", "1", "Bo", "--as", "bob", "--id", "0" * 64], 1, "not match --id"),
-        (["election", "export", "1"], 1, "has no count"),
+        (["election", "export", "1"], 1, "there is no count"),
         (["election", "export", "2", "--format", "blt"], 3, "cannot express"),
         (["election", "show", "9"], 5, "9")])
 

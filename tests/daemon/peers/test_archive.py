@@ -105,8 +105,10 @@ def proves_outcome(node, tx):
     file = pathlib.Path(node.folder + ".receipt")
     file.write_bytes(bytes.fromhex(node.rpc("receipt.get", tx=tx)["receipt"]))
     genesis = os.path.join(node.folder, "genesis.json")
-    return node.cli("receipt", "verify", str(file), "--genesis", genesis,
-                    expect=0).data["result"] is not None
+    done = node.cli("receipt", "verify", str(file), "--genesis", genesis)
+    has_outcome = done.data["result"] is not None
+    expect("the exit code", done.code, 0 if has_outcome else 6)
+    return has_outcome
 
 
 def test_archive_same_responses(context):
