@@ -45,6 +45,13 @@ enum err wrap_recovery_file_replace_log(const char *dir,
 	return real_recovery_file_replace_log(dir, id, record, text);
 }
 
+static unsigned unattended;
+
+void resume_leave_unattended(unsigned members)
+{
+	unattended = members;
+}
+
 struct attendance {
 	enum recovery_risk accepted;
 	uint64_t deadline;
@@ -63,7 +70,7 @@ static bool attend(struct attendance *a, struct host *h)
 		"recovery: %s does not resume: %s; %s", h->name, report.text,
 		report.obstacle ? report.obstacle : "no obstacle");
 	if (report.risk == RISK_NONE || report.risk > a->accepted ||
-	    report.obstacle) {
+	    report.obstacle || (unattended & host_bit(h))) {
 		*due = 0;
 	} else if (*due == 0) {
 		*due = sim.now + RESUME_PATIENCE + sim_below(5 * SECOND);

@@ -20,5 +20,7 @@ bool resume_rollback(const struct host *source);
  * logs. Checks that each waited for a confirmation if too few validators could
  * respond, and needed none if the validators with intact logs were a quorum. */
 bool resume_after_lost_logs(unsigned stale);
+/* The operators of these nodes never confirm. */
+void resume_leave_unattended(unsigned members);
 
 #endif

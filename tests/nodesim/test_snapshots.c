@@ -34,6 +34,14 @@ DIRECTED_TEST(a_later_backup_counts_after_the_storage_returns)
 	expect_all_held(1, BY_LATE_BACKUPS);
 }
 
+/* The ledger's gap begins only after the blocks that were signed meanwhile. */
+DIRECTED_TEST(a_later_backup_extends_the_gap_that_others_record)
+{
+	resume_leave_unattended(host_bit(hosts));
+	expect_all_held(FOUNDERS, BY_LATE_BACKUPS);
+	EXPECT(hosts->confirmations == 0);
+}
+
 DIRECTED_TEST(a_later_backup_counts_after_its_height_is_pruned)
 {
 	plan();

@@ -250,6 +250,22 @@ void backup_check_on_second(struct node *n)
 		conclude(n);
 }
 
+bool backup_check_shows_branch(const struct node *n)
+{
+	const struct ledger_block *last = ledger_last_block(n->ledger);
+	const struct backup_check *c = &n->recovery.backups;
+	struct backup_name name;
+
+	if (!c->later || c->height >= last->height ||
+	    !precedes(n, c->later, last->time_ms) ||
+	    !backup_name_parse(&name, c->later))
+		return false;
+	/* An applied block can be compared only once it is stored. */
+	return name.height > last->height ||
+	       (name.height <= commit_durable_height(n) &&
+		lacks_block(n, c->later, &name));
+}
+
 void backup_check_confirm(struct node *n)
 {
 	struct backup_check *c = &n->recovery.backups;

@@ -27,6 +27,9 @@ struct backup_check {
 void backup_check_open(struct node *n);
 void backup_check_close(struct node *n);
 void backup_check_on_second(struct node *n);
+/* Whether the later backup proves that this node's history has branched off
+ * before its last block. */
+bool backup_check_shows_branch(const struct node *n);
 /* Permanently dismiss every backup that exists now. */
 void backup_check_confirm(struct node *n);
 

@@ -294,7 +294,8 @@ void lost_history_on_block(struct node *n, const struct ledger_block *block)
 	if (block->follows_gap)
 		gap_notice_keep(n, gap_last(ledger_governance(n->ledger)));
 	/* A quorum has abandoned the other history. */
-	if (block->follows_gap && n->recovery.saved.conflict_height > 0)
+	if (block->follows_gap && (n->recovery.saved.conflict_height > 0 ||
+				   backup_check_shows_branch(n)))
 		save_from_branch(n, block->time_ms);
 	compare_with_backups(n, block);
 	returned_epochs_on_block(n, block);
