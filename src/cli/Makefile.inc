@@ -53,6 +53,7 @@ libcli_a_SOURCES = \
 	src/cli/core/input.c src/cli/core/input.h \
 	src/cli/core/names.c src/cli/core/names.h \
 	src/cli/core/network_rules.c src/cli/core/network_rules.h \
+	src/cli/core/journal_path.c src/cli/core/journal_path.h \
 	src/cli/core/local_node.c src/cli/core/local_node.h \
 	src/cli/core/interrupt.c src/cli/core/interrupt.h \
 	src/cli/core/node.c \
@@ -276,6 +277,8 @@ libcli_a_SOURCES = \
 	src/cli/signing/option_trial.c src/cli/signing/option_trial.h \
 	src/cli/signing/payment_columns.c src/cli/signing/payment_columns.h \
 	src/cli/signing/repeats.c src/cli/signing/repeats.h \
+	src/cli/signing/request_journal.c src/cli/signing/request_journal.h \
+	src/cli/signing/resend.c src/cli/signing/resend.h \
 	src/cli/signing/recipients.c src/cli/signing/recipients.h \
 	src/cli/signing/resolve_node.c src/cli/signing/resolve_node.h \
 	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \

@@ -8,6 +8,7 @@
 #include "cli/core/help.h"
 #include "cli/operate/rpc_help.h"
 #include "cli/remote/remote.h"
+#include "cli/signing/request_journal.h"
 #include "cli/signing/submission.h"
 #include "crypto/sign.h"
 #include "crypto/token.h"
@@ -120,6 +121,7 @@ int main(int argc, char **argv)
 	}
 	if (code != CLI_EXIT_OK)
 		submission_remind();
+	request_journal_close(code == CLI_EXIT_OK && fflush(stdout) == 0);
 	cli_free(&cli);
 	return code;
 }

@@ -3,6 +3,7 @@
 
 #include "base/hex.h"
 #include "base/protocol.h"
+#include "cli/core/journal_path.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
@@ -473,7 +474,7 @@ static void show_deposit(struct cli *cli, const json_t *o)
 		     "seen the deposit in a finalised block");
 }
 
-/* Beside the key that pays, under a name that only the same deposit has. */
+/* Open the journal, whose name is unique to this deposit. */
 static enum err open_begun(struct cli *cli, struct deposit *d,
 			   struct err_text *text)
 {
@@ -483,7 +484,6 @@ static enum err open_begun(struct cli *cli, struct deposit *d,
 	char hex[HASH_HEX_BYTES], name[64], path[FILE_PATH_BYTES];
 	struct writer w;
 	struct hash id;
-	enum err e;
 
 	writer_init(&w, what, sizeof(what));
 	write_u64(&w, chain);
@@ -494,18 +494,9 @@ static enum err open_begun(struct cli *cli, struct deposit *d,
 	keccak256(&id, what, w.size);
 	hash_hex(hex, &id);
 	snprintf(name, sizeof(name), "deposit-%.32s.journal", hex);
-	e = file_path(path, cli->keys, name);
-	if (e)
-		return e;
-	if (access(cli->keys, W_OK) == 0 || access(path, F_OK) == 0)
-		return tx_journal_open(&d->stake.begun, path, chain, payer,
-				       text);
-	cli_note(cli,
-		 "cannot write a journal to %s; if this command is "
-		 "interrupted, check on the chain whether the deposit was made "
-		 "before you run it again",
-		 cli->keys);
-	return ERR_OK;
+	if (!journal_path_choose(path, cli, name))
+		return ERR_OK;
+	return tx_journal_open(&d->stake.begun, path, chain, payer, text);
 }
 
 static enum err pay_in(const struct deposit *d, json_t *o,

@@ -10,6 +10,7 @@
 #include "cli/core/render.h"
 #include "cli/signing/dry_check.h"
 #include "cli/signing/mark_text.h"
+#include "cli/signing/request_journal.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sealing.h"
 #include "cli/signing/sign.h"
@@ -225,6 +226,18 @@ static void show_tx(struct cli *cli, const json_t *o)
 		       "signature");
 }
 
+/* Once the user has seen a transaction's result, the command that signed it is
+ * a new request. `value` is stolen. */
+static int emit_result(struct cli *cli, json_t *value)
+{
+	json_auto_t *kept = json_incref(value);
+	const int failed = cli_emit(cli, value, show_tx);
+
+	if (!failed && json_is_object(json_object_get(kept, "result")))
+		request_journal_forget(cli, json_get_text(kept, "tx"));
+	return failed;
+}
+
 /* What the node has of it, with its content taken apart here. */
 static int cmd_TX_SHOW(struct cli *cli)
 {
@@ -262,7 +275,7 @@ static int cmd_TX_SHOW(struct cli *cli)
 	}
 	arena_fini(&arena);
 	free((void *)(uintptr_t)raw.data);
-	return cli_emit(cli, o, show_tx);
+	return emit_result(cli, o);
 }
 
 const struct cli_command COMMAND_TX_SHOW = {
@@ -410,7 +423,7 @@ static int cmd_TX_SUBMIT(struct cli *cli)
 	if (!failed && submission_send(cli, &sent, &result, &genesis, raw))
 		failed = submission_fail(cli, &sent);
 	free((void *)(uintptr_t)raw.data);
-	return failed ? failed : cli_emit(cli, result, show_tx);
+	return failed ? failed : emit_result(cli, result);
 }
 
 const struct cli_command COMMAND_TX_SUBMIT = {

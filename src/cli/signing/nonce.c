@@ -142,9 +142,7 @@ static bool may_be_rival(const json_t *row, const struct nonce_choice *choice)
 	       json_get_number(row, "account_index") == choice->account;
 }
 
-/* A node refuses a nonce as soon as it has applied the rival's block, but
- * returns that block only when it is stored. */
-static void await_stored(struct cli *cli, uint64_t until_ms)
+void nonce_await_stored(struct cli *cli, uint64_t until_ms)
 {
 	const uint64_t applied =
 		peek_number(cli, "node.status", json_object(), "state_height");
@@ -168,7 +166,7 @@ static bool find_rival(struct cli *cli, struct search *s, uint64_t height,
 		size_t i;
 
 		if (!block && step > 0 && !has_waited) {
-			await_stored(cli, s->until_ms);
+			nonce_await_stored(cli, s->until_ms);
 			has_waited = true;
 			continue;
 		}
@@ -209,6 +207,10 @@ static bool may_be_same_request(const struct payload *a,
 	if (a->kind == PAYLOAD_TRANSFER)
 		return a->transfer.amount == b->transfer.amount &&
 		       public_key_equal(&a->transfer.to, &b->transfer.to);
+	if (a->kind == PAYLOAD_WITHDRAW)
+		return a->withdraw.amount == b->withdraw.amount &&
+		       memcmp(a->withdraw.to.b, b->withdraw.to.b,
+			      EVM_ADDRESS_BYTES) == 0;
 	if (a->kind == PAYLOAD_MEETING)
 		return a->meeting.step == b->meeting.step &&
 		       a->meeting.meeting == b->meeting.meeting &&
@@ -232,9 +234,9 @@ static int fail_with_rival(const struct cli *cli, const struct search *s,
 		verdict = "failed with ";
 	} else if (may_be_same_request(payload, &s->rival.payload)) {
 		verdict = "succeeded and may be an earlier run of this command";
-		hint = "check it with `bcai-gov tx show`; signing without "
-		       "--nonce, or with another nonce, would execute an "
-		       "additional transaction";
+		hint = "check it with `bcai-gov tx show`; only to execute the "
+		       "request a second time, give --nonce with the nonce "
+		       "that `bcai-gov voter show` prints";
 	}
 	hash_hex(id, &s->rival.id);
 	snprintf(message, sizeof(message),
@@ -260,8 +262,8 @@ static int fail_without_rival(const struct cli *cli, const uint64_t *nonce,
 						      : refusal->message,
 		"an earlier run of this command, even with another transaction "
 		"id, may have used the nonce and taken effect; check the "
-		"effect itself, such as the balance, because another nonce "
-		"could execute the request twice");
+		"effect, such as the balance, and only if it is missing, give "
+		"--nonce with the nonce that `bcai-gov voter show` prints");
 }
 
 static int check_rival(struct cli *cli, struct search *s,

@@ -27,6 +27,9 @@ int nonce_replace(struct cli *cli, struct nonce_choice *choice,
  * used its nonce if a short search finds it. Returns the exit code. */
 int nonce_fail_used(struct cli *cli, const struct hash *genesis,
 		    struct bytes raw, const struct admin_error *refusal);
+/* Wait until the node has stored its applied blocks. It refuses a nonce as soon
+ * as it has applied the block that used it, but returns only stored blocks. */
+void nonce_await_stored(struct cli *cli, uint64_t until_ms);
 
 /* Whether operators sign this kind with a node key, whose nonces the running
  * node uses too. None of these kinds can take effect twice. */

@@ -17,7 +17,9 @@
 #include "cli/signing/proxies.h"
 #include "cli/signing/recipients.h"
 #include "cli/signing/repeats.h"
+#include "cli/signing/request_journal.h"
 #include "cli/signing/requirements.h"
+#include "cli/signing/resend.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/submission.h"
 #include "cli/signing/upgrades.h"
@@ -457,13 +459,21 @@ static enum err attempt(struct cli *cli, const struct signer *s,
 	};
 	struct err_text text = {""};
 	struct bytes raw;
-	enum err e = codec_tx_sign(&raw, NULL, arena, &request, &text);
+	struct hash id;
+	enum err e = codec_tx_sign(&raw, &id, arena, &request, &text);
 
 	*result = NULL;
 	*sent = (struct submission){.is_unknown = false};
+	if (!e)
+		e = resend_record(&s->choice, &id, raw, &text);
 	if (e)
 		return admin_error_set(&sent->error, e, text.text);
-	return submission_send(cli, sent, result, &s->genesis, raw);
+	e = submission_send(cli, sent, result, &s->genesis, raw);
+	if (!e)
+		request_journal_succeed();
+	else if (!sent->is_unknown)
+		request_journal_undo();
+	return e;
 }
 
 /* A declaration is valid for two checkpoints. On a busy network, entering a
@@ -530,6 +540,18 @@ static bool pass_used_nonces(struct cli *cli, struct nonce_choice *choice)
 	return true;
 }
 
+/* The transaction that used the nonce may be a proposal with the same payments,
+ * which the first search could not find. */
+static int replace_nonce(struct cli *cli, struct signer *s,
+			 const struct payload *payload,
+			 const struct admin_error *refusal)
+{
+	const int failed =
+		nonce_replace(cli, &s->choice, &s->genesis, payload, refusal);
+
+	return failed ? failed : repeats_check(cli, payload);
+}
+
 static bool is_nonce_taken(const struct admin_error *error)
 {
 	return error->code == ERR_REPLAY ||
@@ -579,8 +601,7 @@ static int submit(struct cli *cli, struct signer *s,
 		    is_nonce_taken(&sent.error))
 			failed = choose_higher_nonce(cli, s);
 		else if (e == ERR_REPLAY && ++replays < REPLAY_TRIES)
-			failed = nonce_replace(cli, &s->choice, &s->genesis,
-					       payload, &sent.error);
+			failed = replace_nonce(cli, s, payload, &sent.error);
 		else if (e == ERR_NOT_LEVEL &&
 			 payload->kind == PAYLOAD_DECLARE && !sent.is_unknown &&
 			 ++renewals < DECLARATION_TRIES)
@@ -626,6 +647,21 @@ static bool is_agreed(const struct cli *cli)
 	       cli_confirm(cli, "send it?");
 }
 
+static int resume(struct cli *cli, struct signer *s,
+		  const struct payload *payload, json_t **result)
+{
+	const struct resend request = {
+		.genesis = &s->genesis,
+		.key = secret_key_public(s->key),
+		.payload = payload,
+		.now_ms = s->now_ms,
+		.is_nonce_given = s->nonce_given,
+		.choice = &s->choice,
+	};
+
+	return resend_earlier(cli, &request, result);
+}
+
 static int transact(struct cli *cli, const struct payload *payload,
 		    struct signer s, json_t **result)
 {
@@ -638,6 +674,12 @@ static int transact(struct cli *cli, const struct payload *payload,
 		payload_tell(stderr, payload, cli->recipient, cli->voters);
 	}
 	failed = prepare(cli, &s, payload);
+	if (!failed)
+		failed = resume(cli, &s, payload, result);
+	if (*result) {
+		secret_key_free(&s.opened);
+		return failed;
+	}
 	if (!failed)
 		failed = repeats_check(cli, payload);
 	if (!failed && !cli->offline && cli->format == FORMAT_TABLE)

@@ -7,6 +7,7 @@
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
 #include "cli/signing/nonce.h"
+#include "cli/signing/request_journal.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>
@@ -36,6 +37,10 @@ static void describe_repeat(char out[REPORT_BYTES / 2], const struct cli *cli,
 	if (cli->command == CLI_TX_SUBMIT) {
 		snprintf(out, size,
 			 "it is safe to submit the same bytes again");
+	} else if (request_journal_is_open()) {
+		snprintf(out, size,
+			 "repeat the command on this machine; it resends this "
+			 "transaction, and reports its result");
 	} else if (cli_takes(cli, "nonce") && cli_option(cli, "nonce")) {
 		snprintf(out, size,
 			 "an earlier run with this nonce may be executed "
@@ -102,9 +107,11 @@ static void report_unknown(struct report *out, const struct cli *cli,
 	snprintf(out->note, sizeof(out->note),
 		 "bcai-gov: the outcome is unknown: the transaction may have "
 		 "been finalised, or may still be until %s\n"
-		 "  check: bcai-gov tx show %s\n  hint: %s",
+		 "  %s %s\n  hint: %s",
 		 s->valid_until_ms ? show_time(s->valid_until_ms)
 				   : "it expires",
+		 request_journal_is_open() ? "transaction:"
+					   : "check: bcai-gov tx show",
 		 id, repeat);
 	out->json = prints_json(cli) ? unknown_as_json(cli, s, repeat) : NULL;
 }
@@ -140,6 +147,11 @@ void submission_remind(void)
 	report_write(&last_success);
 }
 
+void submission_forget_success(void)
+{
+	last_success.note[0] = '\0';
+}
+
 void submission_add_effect(const char *effect)
 {
 	const size_t used = strlen(last_success.note);
@@ -169,12 +181,26 @@ static void identify(struct submission *s, const struct hash *genesis)
 	arena_fini(&arena);
 }
 
+static enum err take_result(struct submission *s, json_t **result)
+{
+	const int code = (int)json_integer_value(
+		json_object_get(json_object_get(*result, "result"), "code"));
+
+	if (code == 0)
+		return ERR_OK;
+	s->has_failed_in_block = true;
+	admin_error_set(&s->error, error_from_number(code), NULL);
+	s->error.number = code;
+	json_decref(*result);
+	*result = NULL;
+	return s->error.code;
+}
+
 static enum err call_once(struct cli *cli, struct submission *s,
 			  json_t **result)
 {
 	json_t *params = json_object();
 	enum err e;
-	int code;
 
 	json_put(params, "tx", json_hex(s->raw.data, s->raw.size));
 	json_put(params, "wait",
@@ -184,15 +210,7 @@ static enum err call_once(struct cli *cli, struct submission *s,
 							  : WAIT_MAX_MS));
 	e = cli_ask(cli, "tx.submit", params, result, &s->error);
 	s->is_unknown = error_leaves_outcome_unknown(e);
-	code = (int)json_integer_value(
-		json_object_get(json_object_get(*result, "result"), "code"));
-	if (e || code == 0)
-		return e;
-	admin_error_set(&s->error, error_from_number(code), NULL);
-	s->error.number = code;
-	json_decref(*result);
-	*result = NULL;
-	return s->error.code;
+	return e ? e : take_result(s, result);
 }
 
 /* A busy node has not kept the transaction, so the same bytes are sent again.
@@ -256,6 +274,29 @@ enum err submission_send(struct cli *cli, struct submission *out,
 		succeed(cli, out, *result);
 	on_interrupt = &last_success;
 	free(interrupted.json);
+	return e;
+}
+
+enum err submission_find(struct cli *cli, struct submission *s, json_t **result)
+{
+	struct admin_error error;
+	enum err e;
+
+	nonce_await_stored(cli, clock_mono_ms() + cli->timeout_ms);
+	e = cli_ask(cli, "tx.get", json_pack("{so}", "tx", json_hash(&s->id)),
+		    result, &error);
+	if (e && e != ERR_NOT_FOUND) {
+		s->error = error;
+		s->is_unknown = true;
+	}
+	if (e)
+		return s->error.code;
+	json_object_del(*result, "raw");
+	if (json_is_null(json_object_get(*result, "proposal")))
+		json_object_del(*result, "proposal");
+	e = take_result(s, result);
+	if (!e)
+		succeed(cli, s, *result);
 	return e;
 }
 
@@ -336,7 +377,7 @@ void submission_explain_missing(struct admin_error *error)
 	snprintf(error->hint, sizeof(error->hint),
 		 "%s; the transaction may be pending and still take effect, or "
 		 "another run of its command may have been finalised under "
-		 "another id; repeat that command only with the same --nonce",
+		 "another id; follow the hint that the command printed",
 		 error->searched_from ? "query an archive node for older blocks"
 				      : "check the id");
 }

@@ -11,6 +11,7 @@ struct submission {
 	struct hash id;
 	uint64_t nonce;
 	uint64_t valid_until_ms; /* 0: `raw` cannot be decoded */
+	bool has_failed_in_block;
 	/* Set if submission_send() fails. */
 	struct admin_error error;
 	bool is_unknown;
@@ -23,11 +24,17 @@ struct submission {
 enum err submission_send(struct cli *cli, struct submission *out,
 			 json_t **result, const struct hash *genesis,
 			 struct bytes raw) MUST_USE;
+/* After a refusal, look for the transaction in the finalised blocks, and return
+ * like submission_send(). The refusal remains if it is not found. */
+enum err submission_find(struct cli *cli, struct submission *s,
+			 json_t **result) MUST_USE;
 /* Report the failure of submission_send(). Returns the exit code. */
 int submission_fail(struct cli *cli, struct submission *s);
 /* Name the last transaction that succeeded, if any. Call when a command fails,
  * so that its failure is not taken for a refusal of that transaction. */
 void submission_remind(void);
+/* Omit the reminder, because the command's error names the transaction. */
+void submission_forget_success(void);
 /* Add the effect of that transaction to the reminder, if the transaction was
  * only a preparatory step of the command. */
 void submission_add_effect(const char *effect);

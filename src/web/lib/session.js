@@ -162,8 +162,8 @@ async function start(streamed) {
 	if (client.now() < Number(status.restored_ms) + RESTORE_NOTICE_MS) session.lostFrom = status.lost_from_ms;
 	const pending = `pending/${client.genesisHash}/`;
 	client.journal = {
-		load: (account) => recall(pending + account, "sessionStorage"),
-		save: (account, value) => remember(pending + account, value, "sessionStorage"),
+		load: (account) => recall(pending + account),
+		save: (account, value) => remember(pending + account, value),
 	};
 	client.resendsBallots = true;
 	client.finalityMs = FINALITY_MS;

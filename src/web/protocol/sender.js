@@ -107,9 +107,6 @@ export class Sender {
 		/** By encoded payload.
 		 * @type {Map<string, Pending>} */
 		this.pending = new Map();
-		for (const [wish, { signed, ...rest }] of client.journal?.load(key.account) ?? [])
-			this.pending.set(wish, { ...rest, isRestored: true,
-				signed: { ...signed, nonce: BigInt(signed.nonce) } });
 		/**
 		 * The nonce of the last signed ballot. The ballot with the highest
 		 * nonce counts, and a node could have withheld this one, so later
@@ -136,7 +133,7 @@ export class Sender {
 	/** A proxy's own ballot has its own transaction, so that a member's ballot cannot make it fail.
 	 * @param {Payload} payload @param {bigint} [nonce] @returns {Promise<Sent>} */
 	async sendWithProxied(payload, nonce) {
-		const earlier = this.pending.get(checkPayload(payload));
+		const earlier = this.findPending(checkPayload(payload));
 		const duties = await proxyDuties(this.client, this.key.account, payload.vote?.ballots ?? [])
 			.catch((error) => { throw earlier?.arrived.length ? unknownOutcome(error, earlier) : error; });
 		const sent = await this.sendNow(payload, nonce);
@@ -261,14 +258,33 @@ export class Sender {
 		return answer;
 	}
 
-	/** Saves each transaction as arrived, because the page may close while it is
-	 * being sent. */
-	saveJournal() {
-		const kept = [...this.pending].filter(([, { addsUp }]) => addsUp)
-			.map(([wish, { signed, arrived, ...rest }]) => [wish, { ...rest,
-				arrived: [...new Set([...arrived, signed.id])],
-				signed: { ...signed, nonce: String(signed.nonce) } }]);
-		this.client.journal?.save(this.key.account, kept.length > 0 ? kept : null);
+	/** Other tabs share the journal, so it is read for each use.
+	 * @returns {Map<string, any>} */
+	loadJournal() {
+		return new Map(this.client.journal?.load(this.key.account) ?? []);
+	}
+
+	/** @param {string} wish @returns {Pending | undefined} */
+	findPending(wish) {
+		const saved = this.loadJournal().get(wish);
+		return this.pending.get(wish) ?? (saved && { ...saved, isRestored: true,
+			signed: { ...saved.signed, nonce: BigInt(saved.signed.nonce) } });
+	}
+
+	/** Saves the transaction as arrived, because the page may close while it is
+	 * being sent.
+	 * @param {string} wish */
+	saveJournal(wish) {
+		const saved = this.loadJournal();
+		const pending = this.pending.get(wish);
+		if (pending?.addsUp) {
+			const { signed, arrived } = pending;
+			saved.set(wish, { ...pending, arrived: [...new Set([...arrived, signed.id])],
+				signed: { ...signed, nonce: String(signed.nonce) } });
+		} else if (!saved.delete(wish)) {
+			return;
+		}
+		this.client.journal?.save(this.key.account, saved.size > 0 ? [...saved] : null);
 	}
 
 	/** @param {string} wish @param {Pending} pending */
@@ -278,7 +294,7 @@ export class Sender {
 			if (!addsUp)
 				this.pending.delete(other);
 		this.pending.set(wish, pending);
-		this.saveJournal();
+		this.saveJournal(wish);
 		try {
 			const sent = await this.deliver(pending);
 			this.pending.delete(wish);
@@ -288,7 +304,7 @@ export class Sender {
 				this.pending.delete(wish);
 			throw error;
 		} finally {
-			this.saveJournal();
+			this.saveJournal(wish);
 		}
 	}
 
@@ -336,8 +352,9 @@ export class Sender {
 			.catch((failure) => { throw failure instanceof CheckFailed ? failure : error; });
 		if (!rival)
 			throw error;
-		this.pending.delete(checkPayload(payload));
-		this.saveJournal();
+		const wish = checkPayload(payload);
+		this.pending.delete(wish);
+		this.saveJournal(wish);
 		if (!rival.hasFailed && mayBeSameRequest(payload, rival.payload))
 			throw alreadyExecuted(rival.tx);
 	}
@@ -345,7 +362,7 @@ export class Sender {
 	/** @param {Payload} payload @param {bigint} [nonce] */
 	async sendNow(payload, nonce) {
 		const wish = checkPayload(payload);
-		const earlier = this.pending.get(wish);
+		const earlier = this.findPending(wish);
 		const pending = earlier && (nonce === undefined || nonce === earlier.signed.nonce) ?
 			earlier : await this.prepare(payload, false, nonce);
 		await this.renew(pending, payload).catch((error) => {

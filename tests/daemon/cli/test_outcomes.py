@@ -70,9 +70,8 @@ def test_unknown_outcomes(context):
         error = output["error"]
         assert (code, error["outcome"]) == (expected, "unknown")
         assert node.rpc("tx.get", tx=error["tx"])["raw"] == error["raw"]
-        assert f"--nonce {error['nonce']} " in error["hint"]
-        repeated = node.cli(*pay(1), "--nonce", error["nonce"], expect=1).data["error"]
-        assert f"{error['tx']}, which succeeded" in repeated["message"]
+        assert "repeat the command" in error["hint"] and "--nonce" not in error["hint"]
+        assert node.cli(*pay(1), expect=0).data["tx"] == error["tx"]
 
     signed = node.cli(*pay(1), "--dry-run", expect=0).data
     code, output = intercepted(net, ["tx", "submit", signed["raw"]], "tx.submit", shutting_down)
@@ -91,7 +90,9 @@ def test_used_nonce_is_replaced_only_for_another_request(context):
     node, before, rivals = net.nodes[0], stake(net), []
 
     def overtake():
-        rivals.append(node.cli(*pay(1), "--valid", "600", expect=0).data["tx"])
+        """A given nonce bypasses the journal, as a run on another machine would."""
+        nonce = node.rpc("voter.get", account=key_of(net, "alice_whale"))["nonce"]
+        rivals.append(node.cli(*pay(1), "--valid", "600", "--nonce", nonce, expect=0).data["tx"])
 
     def overtake_first(forward, _):
         overtake()

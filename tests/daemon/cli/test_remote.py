@@ -208,11 +208,13 @@ def test_remote_other_lies(context):
         ("vote 2 for --as cy", "protocol", {"network.get": lambda a: {**a, "protocol": 5}}),
         (pay, "nonce", {"voter.get": changing("nonce")}),
         ("status", "different network", {"node.status": changing("genesis_hash")})]
+    # After an unknown outcome, the same amount would resend the earlier transaction.
+    other_pay = "stake transfer cy 0.{} --as ann".format
     sent = [
-        (pay, "height", {"tx.submit": changing("height")}),
-        (pay, "result", {"tx.submit": changing("result", "code")}),
-        (pay, "different transaction", {"receipt.get": lambda _: receipt}),
-        (pay, "did not provide the receipt", {"receipt.get": error(108, "busy")}),
+        (other_pay(1), "height", {"tx.submit": changing("height")}),
+        (other_pay(2), "result", {"tx.submit": changing("result", "code")}),
+        (other_pay(3), "different transaction", {"receipt.get": lambda _: receipt}),
+        (other_pay(4), "did not provide the receipt", {"receipt.get": error(108, "busy")}),
         ("proposal submit --as ann --type standard --title T", "not created by this",
          {"tx.submit": lambda a: {**a, "proposal": 2}})]
     with Liar(net.up["nodes"][0]["http"]) as liar:
@@ -253,9 +255,8 @@ def test_remote_half_truths(context):
         expect("a name", member("proposal", "show", "2").data["cursor"]["name"], "ann")
         expect("a chain", member("chain", "status").data,
                [{"chain": "1", "main": False, "open": False, "endpoint": ""}])
-        nonce = node.rpc("voter.get", account=ann)["nonce"]
         lost = member("stake", "transfer", "cy", "1", "--as", "ann", expect=2)
-        for words in f"--nonce {nonce} ", "tx.submit (no response)":
+        for words in "it resends this transaction", "tx.submit (no response)":
             expect(words, words in lost.err, True)
 
 

@@ -37,7 +37,7 @@ def test_remote_retries(context: Context) -> None:
     expect_in("proven by its receipt", paid.err)
 
     proxy.plan({"tx.submit": [Fault(delivered=True)], "tx.get": [Fault(429, "3600")]})
-    expect_in("add --nonce 2 ", member(*PAY, expect=2).err)
+    expect_in("it resends this transaction", member(*PAY, expect=2).err)
     expect("paid", int(node.rpc("voter.get", account=bob)["stake"]) - before, 3_000_000)
 
     proxy.plan({"events": [Fault(429), Fault(502)], "node.overview": [Fault(429)]})

@@ -86,12 +86,18 @@ def check_unknown_outcomes(browser, node):
             .send(alice, { transfer: { to: bob.account, amount } }, options)
             .catch((error) => { throw last = error; });
         const failing = (name) => async (ask) => (await ask(), { error: { data: { name } } });
-        const one = await fresh(), seen = {};
+        const one = await fresh(), tab = await fresh(), seen = {};
+        await pay(tab, 100000)();
         seen.disk = await meddling("tx.submit", failing("disk_full"), pay(one, 1));
         seen.retry = await meddling("tx.submit", failing("not_enough_stake"), pay(one, 1));
         seen.lagging = await meddling("tx.get", failing("not_found"), pay(one, 1));
         const { tx, nonce } = last;
         seen.nonce = await outcome(pay(await connect(), 1, { nonce }));
+        // Another tab neither overwrites the journal nor misses its later entries.
+        await pay(tab, 100000)();
+        const kept = saved;
+        seen.tab = [await outcome(pay(tab, 1)), last.tx === tx];
+        saved = kept;
         seen.reload = [await outcome(pay(await fresh(), 1)), last.tx === tx];
         await pay(one, 10)();
         one.clockOffsetMs += 3600000;
@@ -110,8 +116,8 @@ def check_unknown_outcomes(browser, node):
         }
         return seen"""), {"disk": "timeout", "retry": "timeout", "nonce": "replay",
                           "lagging": "timeout", "reload": ["replay", True], "later": True,
-                          "same": "replay", "other": "ok"})
-    expect_equal("paid", int(node.rpc("voter.get", account=bob)["stake"]), before + 11111)
+                          "tab": ["replay", True], "same": "replay", "other": "ok"})
+    expect_equal("paid", int(node.rpc("voter.get", account=bob)["stake"]), before + 211111)
 
 
 def check_records(browser, node):
