@@ -276,6 +276,8 @@ libcli_a_SOURCES = \
 	src/cli/signing/requirements.c src/cli/signing/requirements.h \
 	src/cli/signing/option_trial.c src/cli/signing/option_trial.h \
 	src/cli/signing/payment_columns.c src/cli/signing/payment_columns.h \
+	src/cli/signing/losses.c src/cli/signing/losses.h \
+	src/cli/signing/stranded.c src/cli/signing/stranded.h \
 	src/cli/signing/repeats.c src/cli/signing/repeats.h \
 	src/cli/signing/request_journal.c src/cli/signing/request_journal.h \
 	src/cli/signing/resend.c src/cli/signing/resend.h \

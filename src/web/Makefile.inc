@@ -161,6 +161,7 @@ WEB_FILES = \
 	src/web/calls/index.js \
 	src/web/calls/list-import.js \
 	src/web/calls/lookups.js \
+	src/web/calls/losses.js \
 	src/web/calls/own-calls.js \
 	src/web/calls/payment-columns.js \
 	src/web/calls/payment-list.js \

@@ -22,7 +22,7 @@ from lib.recorded import STOP_TIME, RecordedNetwork  # noqa: E402
 RESULTS = {"data": "net.tar.xz", "names": "names.txt", "columns": columns.FILE}
 VOTING_MS = 8000
 COUNCIL = "threshold=2 alice_whale,bob_dev,diana_validator"
-RECIPIENT = "0x000000000000000000000000000000000000bEEF"
+RECIPIENT = "0x000000000000000000000000000000000001beef"
 # Only queries whose results can no longer change.
 QUERIES = {
     "proposal": "proposal show 1",

@@ -12,9 +12,11 @@ VOTERS = ["alice_whale", "bob_dev", "charlie_user", "diana_validator",
           "eve_researcher", "frank_community", "grace_investor", "henry_dao"]
 # Who gets paid.
 FRIEND = "0x00000000000000000000000000000000000a11ce"
-OTHER = "0x0000000000000000000000000000000000000b0b"
+OTHER = "0x0000000000000000000000000000000000010b0b"
 # Confirms every repeated payment, for tests that have another subject.
 PAY_AGAIN = ("--pay-again", "1-256@1000000")
+# Accepts whatever a test leaves in the contracts of a chain that it closes.
+ACCEPT_LOSS = ("--accept-loss", f"{10**12}coins,{10**12}tokens,unknown")
 
 
 def call(chain, target, signature, *words, gas=200000, value=0):
@@ -37,6 +39,8 @@ def propose(net, proposals):
     def submit(node, nonce, proposal):
         kind, title, actions = proposal
         words = [w for action in actions for w in ("--action", action)]
+        if any(action.startswith("close-chain") for action in actions):
+            words += ACCEPT_LOSS
         return node.cli("proposal", "submit", "--as", "henry_dao", "--type",
                         kind, "--title", title, *words, *nonce, *PAY_AGAIN,
                         expect=0).data["proposal"]

@@ -122,16 +122,13 @@ const struct cli_command COMMAND_CHAIN_FREEZE = {
 
 /* ---- Unfreeze ---- */
 
-/* The reason why lifting the freeze may hand the funds to a thief, or NULL. */
+/* The reason why a theft cannot be ruled out, or NULL. */
 static const char *unfreeze_risk(const struct gateway *g)
 {
 	if (!g->known)
 		return "without a node, this command cannot check whether "
 		       "stolen keys still control the gateway; run \"chain "
 		       "doctor\" on a validator first";
-	if (json_get_flag(g->known, "keys_stolen"))
-		return "stolen keys can still control the gateway; replace "
-		       "them first";
 	if (!json_get_text(g->known, "signer")[0])
 		return "this node does not read the gateway's events, so it "
 		       "can miss a theft; run \"chain doctor\" on a validator "
@@ -147,6 +144,10 @@ static enum err unfreeze(struct gateway *g, json_t *result)
 	if (!g->state.safety.frozen_since_s)
 		return vote(g, result, "unfreeze()",
 			    "the gateway is not frozen");
+	if (json_get_flag(g->known, "keys_stolen"))
+		return err_set(&g->text, ERR_PREDICTED_LOSS,
+			       "stolen keys can still control the gateway; "
+			       "replace them first");
 	if (g->state.at.held)
 		cli_note(g->cli, "lifting the freeze cancels every delayed "
 				 "chain batch; \"execution list\" shows them");
@@ -180,7 +181,8 @@ const struct cli_command COMMAND_CHAIN_UNFREEZE = {
 	.doc = "Vote as a gateway guard to lift a freeze",
 	.details = "The freeze ends once the guards' threshold is reached "
 		   "within 7 days. That cancels every delayed chain batch and "
-		   "every pending rotation, recovery and handover. With "
+		   "every pending rotation, recovery and handover. The command "
+		   "refuses while stolen keys can control the gateway. With "
 		   "--gateway and --endpoint, no node "
 		   "is needed, but the command then cannot check for stolen "
 		   "keys and asks for confirmation.",

@@ -14,6 +14,7 @@
 #include "cli/evm/tx_journal.h"
 #include "cli/signing/address_spec.h"
 #include "cli/signing/attestation.h"
+#include "cli/signing/losses.h"
 #include "cli/signing/resolve_id.h"
 #include "governance/token_text.h"
 
@@ -76,6 +77,9 @@ static int cmd_STAKE_WITHDRAW(struct cli *cli)
 	return cli_transact_show(cli, &payload);
 }
 
+static const struct cli_option WITHDRAW_OPTIONS[] = {
+	OPTION_AS, OPTION_ACCEPT_LOSS, OPTION_VALID, OPTION_NONCE, OPTIONS_END};
+
 const struct cli_command COMMAND_STAKE_WITHDRAW = {
 	.words = "stake withdraw",
 	.group = CLI_GROUP_CHAIN,
@@ -88,7 +92,7 @@ const struct cli_command COMMAND_STAKE_WITHDRAW = {
 		   "the amount exceeds its limit for stake. While the vault "
 		   "does not back all stake, an account can withdraw only its "
 		   "own deposits and tokens that no other depositor claims.",
-	.options = CLI_SIGN_OPTIONS,
+	.options = WITHDRAW_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_STAKE_WITHDRAW,
 };
@@ -106,6 +110,7 @@ struct deposit {
 	struct deploy_stake stake;
 	const char *unchecked; /* the risks that nobody has checked, or NULL */
 	char warning[ERR_TEXT_BYTES]; /* why the tokens may be lost, or "" */
+	struct losses losses;
 };
 
 /* Only a validator reads the contracts' events, and it needs some time after
@@ -214,40 +219,39 @@ static uint64_t missing_backing(const json_t *chain)
 /* Backing in excess of the unbacked stake belongs to nobody. A deposit counts
  * only once it is finalised, so the vault may already contain an earlier one.
  */
-static enum err warn_of_surplus(struct deposit *d, const json_t *chain,
-				struct err_text *text)
+static enum err find_surplus(struct deposit *d, const json_t *chain,
+			     struct err_text *text)
 {
 	const json_t *vault = json_object_get(chain, "vault");
 	const uint64_t unbacked = missing_backing(chain);
 	const uint64_t recorded = json_get_number(vault, "state");
-	char amount[TOKEN_TEXT_BYTES];
-	struct hash total;
-	uint64_t in_vault;
-	enum err e;
+	const uint64_t read = json_get_number(vault, "contract");
+	const uint64_t counted =
+		!json_get_flag(vault, "equal") && read < recorded ? read
+								  : recorded;
+	char amount[TOKEN_TEXT_BYTES], cause[ERR_TEXT_BYTES];
+	struct hash total = {{0}};
+	const enum err e = json_is_object(vault)
+				   ? chain_client_word(d->client, &total,
+						       &d->contracts.vault,
+						       "total()", text)
+				   : ERR_OK;
+	const uint64_t in_vault = abi_word_number(&total);
+	const uint64_t pending = in_vault > counted ? in_vault - counted : 0;
+	const uint64_t needed = unbacked > pending ? unbacked - pending : 0;
 
-	if (d->stake.micro_tokens > unbacked) {
-		snprintf(d->warning, sizeof(d->warning),
-			 "the node reports unbacked stake of only %s; the rest "
-			 "of this deposit belongs to no account, and nobody "
-			 "can withdraw it",
-			 token_text(amount, unbacked));
-		return ERR_OK;
-	}
-	if (!json_is_object(vault))
-		return ERR_OK;
-	e = chain_client_word(d->client, &total, &d->contracts.vault, "total()",
-			      text);
-	if (e)
+	if (e || d->stake.micro_tokens <= needed)
 		return e;
-	in_vault = abi_word_number(&total);
-	if (in_vault > recorded &&
-	    in_vault - recorded > unbacked - d->stake.micro_tokens)
-		snprintf(d->warning, sizeof(d->warning),
-			 "the vault counts %s more than the ledger; if an "
-			 "earlier deposit for no account is not finalised yet, "
-			 "this one is too large, and nobody can withdraw the "
-			 "excess",
-			 token_text(amount, in_vault - recorded));
+	snprintf(cause, sizeof(cause),
+		 pending ? "nobody can withdraw excess backing, and deposits "
+			   "of %s are not finalised yet"
+			 : "nobody can withdraw excess backing, and the "
+			   "unbacked stake is only %s",
+		 token_text(amount, pending ? pending : unbacked));
+	losses_add(&d->losses, loss_of_stake(d->stake.micro_tokens - needed),
+		   cause,
+		   "once earlier deposits are finalised, deposit the row "
+		   "\"unbacked\" of \"chain status\"");
 	return ERR_OK;
 }
 
@@ -268,16 +272,8 @@ static void warn_of_new_account(struct cli *cli, struct deposit *d)
 	json_decref(voter);
 }
 
-/* Backing that may be lost needs confirmation on a real chain. */
-static bool risks_real_backing(const struct deposit *d)
-{
-	return d->is_backing &&
-	       !onboarding_is_test_chain(chain_client_id(d->client));
-}
-
-/* Otherwise only a user at a terminal must confirm, so that scripts keep
- * working. A script that captures the result often leaves stdin and stderr
- * unchanged. */
+/* Only a user at a terminal must confirm, so that scripts keep working. A
+ * script that captures the result often leaves stdin and stderr unchanged. */
 static int confirm_warning(struct cli *cli, const struct deposit *d)
 {
 	const bool is_interactive =
@@ -290,7 +286,7 @@ static int confirm_warning(struct cli *cli, const struct deposit *d)
 		cli_note(cli, "note: %s", json_string_value(consequence));
 	if (d->warning[0]) {
 		cli_note(cli, "warning: %s", d->warning);
-		must_confirm = is_interactive || risks_real_backing(d);
+		must_confirm = is_interactive;
 	} else {
 		must_confirm =
 			is_interactive && json_array_size(d->consequences) &&
@@ -299,15 +295,8 @@ static int confirm_warning(struct cli *cli, const struct deposit *d)
 	if (cli->dry_run || d->is_wallet || !must_confirm ||
 	    cli_confirm(cli, "Deposit anyway?"))
 		return CLI_EXIT_OK;
-	return cli_fail_with(
-		cli, ERR_USAGE, "the deposit was not confirmed",
-		d->is_backing && d->warning[0]
-			? "nothing was sent; once earlier deposits are "
-			  "finalised, the row \"unbacked\" of \"chain status\" "
-			  "shows the amount to deposit; --yes overrides this, "
-			  "and resumes an interrupted deposit without paying "
-			  "twice"
-			: "nothing was sent");
+	return cli_fail_with(cli, ERR_USAGE, "the deposit was not confirmed",
+			     "nothing was sent");
 }
 
 static int refuse_deposit(const struct cli *cli, const char *reason)
@@ -337,7 +326,7 @@ static int open_chain(struct cli *cli, struct deposit *d)
 	if (!e)
 		e = check_deposit(cli, d, c, &text);
 	if (!e && d->is_backing)
-		e = warn_of_surplus(d, c, &text);
+		e = find_surplus(d, c, &text);
 	else if (!e)
 		warn_of_new_account(cli, d);
 	json_decref(chains);
@@ -469,7 +458,7 @@ static void show_deposit(struct cli *cli, const json_t *o)
 		printf("%s receives the stake once the validators have seen "
 		       "the deposit in a finalised block\n",
 		       who);
-	else if (!json_object_get(o, "warning"))
+	else if (!cli_flag(cli, "accept-loss"))
 		puts("the tokens back existing stake once the validators have "
 		     "seen the deposit in a finalised block");
 }
@@ -528,6 +517,9 @@ static int cmd_STAKE_DEPOSIT(struct cli *cli)
 	if (!failed)
 		e = !sends ? deploy_check_balance(d.client, &d.stake, &text)
 			   : open_begun(cli, &d, &text);
+	/* An interrupted deposit is resumed, and so adds no surplus. */
+	if (!failed && !e && !deploy_deposit_is_begun(&d.stake))
+		failed = losses_refuse(cli, &d.losses);
 	if (!failed && sends && !e)
 		e = pay_in(&d, o, &text);
 	if (!failed)
@@ -535,12 +527,12 @@ static int cmd_STAKE_DEPOSIT(struct cli *cli)
 	json_decref(d.consequences);
 	chain_client_close(&d.client);
 	evm_key_free(&d.from);
+	if (!failed && e)
+		failed = cli_fail_code(cli, e, text.text);
 	if (failed)
-		return failed;
-	if (e)
 		json_decref(o);
-	failed = e ? cli_fail_code(cli, e, text.text)
-		   : cli_emit(cli, o, show_deposit);
+	else
+		failed = cli_emit(cli, o, show_deposit);
 	/* Only who has been told of it means another by the same words. */
 	tx_journal_close(&d.stake.begun, !failed);
 	return failed;
@@ -551,6 +543,7 @@ static const struct cli_option DEPOSIT_OPTIONS[] = {
 	 "EVM key that owns the tokens and pays for gas (required). With the "
 	 "address of a Safe or another wallet, print the calls for that wallet "
 	 "instead of sending them"},
+	OPTION_ACCEPT_LOSS,
 	OPTION_ENDPOINT,
 	OPTION_FEE_CAP,
 	OPTIONS_END};
@@ -568,22 +561,22 @@ const struct cli_command COMMAND_STAKE_DEPOSIT = {
 	.arguments_max = 2,
 	.arguments = "KEY|PUBKEY|none TOKENS",
 	.doc = "Deposit main-chain tokens as an account's stake",
-	.details = "Transfers the tokens to the vault. The account is credited "
-		   "once the validators have seen the deposit in a finalised "
-		   "block. With \"none\" as the account, nobody is credited: "
-		   "the tokens back existing stake that did not come from a "
-		   "deposit, so that it can be withdrawn. The command refuses "
-		   "a deposit that might not be withdrawable, for example "
-		   "while the gateway is frozen. If the node is not a "
-		   "validator, the command names the risks that remain "
-		   "unchecked; use --dry-run to see them first. It warns of a "
-		   "deposit for a public key without an account, and of more "
-		   "backing than is needed; at a terminal, it then asks for "
-		   "confirmation. Except on a local test chain, a script "
-		   "needs --yes to deposit more backing than is needed. The "
-		   "command also states the lasting consequences of the "
-		   "deposit, which a user at a terminal must confirm, except "
-		   "on a local test chain.",
+	.details =
+		"Transfers the tokens to the vault. The account is credited "
+		"once the validators have seen the deposit in a finalised "
+		"block. With \"none\" as the account, nobody is credited: "
+		"the tokens back existing stake that did not come from a "
+		"deposit, so that it can be withdrawn. The command refuses "
+		"a deposit that might not be withdrawable, for example "
+		"while the gateway is frozen. If the node is not a "
+		"validator, the command names the risks that remain "
+		"unchecked; use --dry-run to see them first. It refuses more "
+		"backing than is needed. It warns of a deposit for a public "
+		"key without an account; at a terminal, it then asks for "
+		"confirmation. The "
+		"command also states the lasting consequences of the "
+		"deposit, which a user at a terminal must confirm, except "
+		"on a local test chain.",
 	.options = DEPOSIT_OPTIONS,
 	.output = STAKE_DEPOSIT_OUTPUT,
 	.run = cmd_STAKE_DEPOSIT,

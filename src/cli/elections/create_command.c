@@ -1,5 +1,6 @@
 /* The command `election create`: from a form to a signed definition. */
 #include "base/numeral.h"
+#include "base/text.h"
 #include "base/u128.h"
 #include "cli/core/network_rules.h"
 #include "cli/elections/caveats.h"
@@ -11,7 +12,9 @@
 #include "cli/governance/proposal.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/address_spec.h"
+#include "cli/signing/amount_spec.h"
 #include "cli/signing/assets.h"
+#include "cli/signing/losses.h"
 #include "cli/signing/repeats.h"
 #include "cli/signing/requirements.h"
 #include "cli/signing/resolve_id.h"
@@ -149,9 +152,6 @@ static enum err read_budget(struct creation *c)
 	if (decimal_settle(c->cli, &word, settled, &c->text) ||
 	    read_amount(c, &budget, word))
 		return locate(c, ERR_USAGE, "--budget");
-	if (c->has_payee && d->unit.size > 0 && !cli_flag(c->cli, "token"))
-		cli_note(c->cli, "warning: --unit converts nothing; a cost of "
-				 "1 pays 1 native coin");
 	d->decimals = budget.places;
 	for (uint32_t i = 0; i < d->option_count; i++) {
 		if (read_amount(
@@ -329,6 +329,23 @@ static enum err read_option(struct creation *c, uint32_t index)
 	return e ? e : note_payments(c, &c->actions[index], has_payee);
 }
 
+/* --unit converts nothing, so a cost of 500 EUR would pay 500 coins. */
+static enum err check_unit(struct creation *c)
+{
+	const char *unit = cli_option(c->cli, "unit");
+	uint64_t chain = 0;
+
+	if (!c->has_payee || !unit || !unit[0] || cli_flag(c->cli, "token") ||
+	    !parse_u64(cli_option(c->cli, "chain"), &chain) ||
+	    amount_spec_has_unit(unit, amount_spec_coin(unit, chain)))
+		return ERR_OK;
+	return err_set(&c->text, ERR_PREDICTED_LOSS,
+		       "a cost of 1 %.40s would pay 1 native coin; give the "
+		       "costs in coins and omit --unit, or pay a token with "
+		       "--token",
+		       unit);
+}
+
 static enum err read_definition(struct creation *c)
 {
 	struct election_definition *d = &c->definition;
@@ -348,6 +365,8 @@ static enum err read_definition(struct creation *c)
 	    cli_flag(c->cli, "token-decimals"))
 		e = err_set(&c->text, ERR_USAGE,
 			    "--token-decimals needs --token");
+	if (!e)
+		e = check_unit(c);
 	if (!e && count_method_is_budget(d->method))
 		e = read_budget(c);
 	if (!e && fallback) {
@@ -439,6 +458,7 @@ static const struct cli_option OPTIONS[] = {
 	 "standard or the type that the actions need)"},
 	OPTIONS_PROPOSAL,
 	OPTION_PAY_AGAIN,
+	OPTION_ACCEPT_LOSS,
 	{"method", "NAME", false,
 	 "Counting method (required): " CLI_COUNT_METHODS},
 	{"file", "FILE", false,

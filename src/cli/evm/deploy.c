@@ -759,12 +759,29 @@ json_t *deploy_deposit_calls(const struct deploy_stake *stake)
 	return calls;
 }
 
+bool deploy_deposit_is_begun(const struct deploy_stake *stake)
+{
+	struct chain_order approval = to_token(stake), payment = approval;
+	struct arena arena;
+	uint64_t nonce;
+
+	if (!stake->begun)
+		return false;
+	arena_init(&arena, CALL_BYTES);
+	encode_deposit(&approval.data, &payment.data, &arena, stake);
+	payment.to = &stake->contracts->vault;
+
+	const bool is_begun = chain_order_begun(&payment, &nonce);
+
+	arena_fini(&arena);
+	return is_begun;
+}
+
 enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,
 			const struct deploy_stake *stake, struct err_text *text)
 {
 	struct chain_order approval = to_token(stake), payment = approval;
 	struct arena arena;
-	uint64_t nonce;
 	enum err e;
 
 	arena_init(&arena, CALL_BYTES);
@@ -772,7 +789,7 @@ enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,
 	approval.repeatable = true;
 	payment.to = &stake->contracts->vault;
 	/* An interrupted run may already have spent the tokens. */
-	e = chain_order_begun(&payment, &nonce)
+	e = deploy_deposit_is_begun(stake)
 		    ? ERR_OK
 		    : deploy_check_balance(c, stake, text);
 	if (!e)

@@ -124,6 +124,8 @@ struct deploy_stake {
 enum err deploy_deposit(struct chain_paid *out, struct chain_client *c,
 			const struct deploy_stake *stake,
 			struct err_text *text) MUST_USE;
+/* Whether `stake->begun` contains the deposit of an interrupted run. */
+bool deploy_deposit_is_begun(const struct deploy_stake *stake);
 /* The calls that deploy_deposit() sends, as a new array of {to, data}. */
 json_t *deploy_deposit_calls(const struct deploy_stake *stake);
 /* Returns ERR_CHAIN_REVERTED if the key owns too few tokens for the deposit. */

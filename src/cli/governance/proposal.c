@@ -20,6 +20,7 @@
 #include "cli/signing/call_defaults.h"
 #include "cli/signing/newest_version.h"
 #include "cli/signing/payload.h"
+#include "cli/signing/losses.h"
 #include "cli/signing/repeats.h"
 #include "cli/signing/requirements.h"
 #include "cli/signing/resolve_id.h"
@@ -239,6 +240,7 @@ static const struct cli_option PROPOSE_OPTIONS[] = {
 	OPTIONS_PROPOSAL,
 	OPTION_ACTION,
 	OPTION_PAY_AGAIN,
+	OPTION_ACCEPT_LOSS,
 	OPTION_ALLOW_UNSUPPORTED,
 	OPTION_VALID,
 	OPTION_NONCE,

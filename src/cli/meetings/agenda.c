@@ -5,6 +5,7 @@
 #include "cli/core/options.h"
 #include "cli/offices/offices.h"
 #include "cli/signing/privacy.h"
+#include "cli/signing/losses.h"
 #include "cli/signing/repeats.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
@@ -264,6 +265,7 @@ static const struct cli_option CALL_OPTIONS[] = {
 	 "none is due at the start)"},
 	OPTIONS_ITEM(true),
 	OPTION_PAY_AGAIN,
+	OPTION_ACCEPT_LOSS,
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};

@@ -235,6 +235,7 @@ static enum err take_tokens(const struct spec *s, const char *word,
 			    struct action *a)
 {
 	const int decimals = token_decimals(s, a);
+	char whole[U256_DECIMAL_BYTES];
 
 	if (!amount_spec_parse(&a->transfer.amount, word, "token", decimals))
 		return err_set(
@@ -247,6 +248,14 @@ static enum err take_tokens(const struct spec *s, const char *word,
 				? "no node reports the token's decimals; check "
 				  "its address, or give"
 				: "write 1.5tokens, or give");
+	if (decimals < (int)U256_COIN_PLACES && strstr(word, "e18") &&
+	    amount_spec_is_suspect(whole, word, decimals))
+		return err_set(
+			s->text, ERR_PREDICTED_LOSS,
+			"the amount %.40s would pay %.80s tokens, because "
+			"the token has %d decimals; give whole tokens, "
+			"as in 10tokens",
+			word, whole, decimals);
 	warn_of_base_units(s, word, "token", decimals);
 	if (amount_spec_has_unit(word, "token"))
 		cli_note(s->cli,

@@ -5,6 +5,7 @@
 #include "base/text.h"
 
 #include <stdlib.h>
+#include <strings.h>
 
 #define BLANKS	    " \t\r\n"
 #define EXACT_BELOW 0x1p53
@@ -45,6 +46,27 @@ static bool take(const char **at, char c)
 	return true;
 }
 
+static bool means_false(const json_t *text)
+{
+	return json_is_string(text) &&
+	       (strcasecmp(json_string_value(text), "false") == 0 ||
+		strcmp(json_string_value(text), "0") == 0);
+}
+
+/* `false` and 0 keep their JSON types, to differ from their quoted forms. */
+static json_t *unquoted(const char *text, size_t size)
+{
+	json_t *value = trimmed(text, size);
+	json_t *typed = means_false(value)
+				? json_loadb(text, size, JSON_DECODE_ANY, NULL)
+				: NULL;
+
+	if (!typed)
+		return value;
+	json_decref(value);
+	return typed;
+}
+
 static json_t *parse_scalar(const char **at)
 {
 	const char *start = *at;
@@ -52,7 +74,7 @@ static json_t *parse_scalar(const char **at)
 
 	if (*start != '"' && *start != '\'') {
 		*at += strcspn(start, ",[]");
-		return *at > start ? trimmed(start, (size_t)(*at - start))
+		return *at > start ? unquoted(start, (size_t)(*at - start))
 				   : NULL;
 	}
 	while (*end && *end != *start)
@@ -123,6 +145,46 @@ static json_t *normalise(const struct abi_type *t, const json_t *value)
 	}
 	json_decref(parsed);
 	return list;
+}
+
+static bool has_quoted_false(const struct abi_type *t, const json_t *value,
+			     bool is_in_tuple)
+{
+	if (t->kind != ABI_ARRAY && t->kind != ABI_TUPLE) {
+		json_t *text = call_argument_scalar(value);
+		const bool is_false = means_false(text);
+
+		json_decref(text);
+		return is_in_tuple && t->kind == ABI_BOOL &&
+		       json_is_string(value) && is_false;
+	}
+
+	json_t *parsed = json_is_string(value)
+				 ? parse_text(json_string_value(value))
+				 : NULL;
+	const json_t *given = parsed ? parsed : value;
+	const struct abi_type *element = t->first;
+	bool found = false;
+
+	for (size_t i = 0; element && i < json_array_size(given);
+	     i++, element = abi_next(t, element))
+		found |= has_quoted_false(element, json_array_get(given, i),
+					  is_in_tuple || t->kind == ABI_TUPLE);
+	json_decref(parsed);
+	return found;
+}
+
+const struct abi_type *
+call_arguments_find_quoted_false(const struct abi_signature *signature,
+				 const json_t *arguments)
+{
+	size_t i = 0;
+
+	for (const struct abi_type *t = signature->arguments->first; t;
+	     t = t->next)
+		if (has_quoted_false(t, json_array_get(arguments, i++), false))
+			return t;
+	return NULL;
 }
 
 enum err call_arguments_encode(struct bytes *out, struct arena *arena,

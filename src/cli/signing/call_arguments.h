@@ -18,8 +18,15 @@ enum err call_arguments_encode(struct bytes *out, struct arena *arena,
 			       const json_t *arguments,
 			       struct err_text *text) MUST_USE;
 
-/* The same with one word of the command line for each argument. A word can also
- * be in double quotes, or an amount such as 1.5e18. */
+/* The first argument, or NULL, in which a tuple has a quoted "false" or "0" for
+ * a bool. The Transaction Builder encodes those strings as true. */
+const struct abi_type *
+call_arguments_find_quoted_false(const struct abi_signature *signature,
+				 const json_t *arguments);
+
+/* Like call_arguments_encode(), with one word of the command line for each
+ * argument. A word can also be in double quotes, or an amount such as 1.5e18.
+ */
 enum err call_arguments_encode_words(struct bytes *out, struct arena *arena,
 				     const struct abi_signature *signature,
 				     char *const *words,

@@ -59,19 +59,10 @@ static void try_total(struct cli *cli, const struct election_definition *d,
 		return;
 
 	json_t *result = simulate(cli, &(struct action_list){&payment, 1});
-	const json_t *call =
-		json_array_get(json_object_get(result, "calls"), 0);
-	uint64_t decimals = 0;
 
 	definition_money(money, d, total);
 	snprintf(text, sizeof(text), "payments of %s in total", money);
 	report(cli, text, result);
-	if (json_get_u64(json_object_get(call, "decimals"), &decimals) &&
-	    decimals != d->asset_decimals)
-		cli_note(cli,
-			 "warning: the token has %" PRIu64
-			 " decimals, but the costs assume %u",
-			 decimals, d->asset_decimals);
 	json_decref(result);
 }
 

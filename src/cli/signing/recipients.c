@@ -6,6 +6,8 @@
 #include "cli/core/network_rules.h"
 #include "cli/signing/assets.h"
 #include "cli/signing/sign.h"
+#include "cli/signing/stranded.h"
+#include "cli/signing/verified_proposal.h"
 #include "governance/elections/definition.h"
 
 #include <stdio.h>
@@ -29,7 +31,7 @@ static bool is_precompile(const struct evm_address *address)
 }
 
 /* Addresses that are known to have no owner. They often have coins, so they
- * look used. A payment may burn funds on purpose, so it gets only a warning. */
+ * look used. A payment may burn funds on purpose, with --accept-loss. */
 bool recipient_is_ownerless(const struct evm_address *address)
 {
 	static const char *const PREFIXES[] = {
@@ -82,7 +84,8 @@ struct payment {
 	struct evm_address to;
 	bool has_token;
 	struct evm_address token; /* zeros: the network's token */
-	bool only_warns;	  /* a call that may burn funds on purpose */
+	struct u256 amount;
+	bool may_burn; /* a call that --accept-loss can allow */
 };
 
 /* The well-known functions that pay, with the positions of their arguments. */
@@ -90,7 +93,7 @@ enum { TOKEN_IS_TARGET = -1, TOKEN_IS_COIN = -2, TOKEN_IS_STAKE = -3 };
 static const struct {
 	const char *signature;
 	int token, to;
-	bool only_warns;
+	bool may_burn;
 } PAYING[] = {
 	{"sendNative(address,uint256)", TOKEN_IS_COIN, 0, false},
 	{"sendToken(address,address,uint256)", 0, 1, false},
@@ -102,6 +105,21 @@ static const struct {
 	{"safeTransferFrom(address,address,uint256)", TOKEN_IS_TARGET, 1, true},
 };
 
+/* The argument after the recipient, in base units. An NFT counts as 1. */
+static struct u256 read_amount(struct reader *r, const char *signature)
+{
+	struct u256 amount = {{0}};
+
+	if (strstr(signature, "uint64"))
+		return loss_of_stake(word_read_u64(r)).amount;
+	if (!strstr(signature, "ERC721") && !strstr(signature, "safeTransfer"))
+		read_copy(r, amount.b, U256_BYTES);
+	/* In transferFrom, 0 can be the id of an NFT. */
+	if (u256_is_zero(&amount))
+		amount.b[U256_BYTES - 1] = 1;
+	return amount;
+}
+
 static bool payment_of_call(struct payment *p, const struct action_call *action)
 {
 	const struct chain_call outer = {.target = action->target,
@@ -112,7 +130,8 @@ static bool payment_of_call(struct payment *p, const struct action_call *action)
 	*p = (struct payment){.kind = PAYS_CALL,
 			      .chain = action->chain,
 			      .to = action->target,
-			      .only_warns = !is_burnt};
+			      .amount = action->value,
+			      .may_burn = !is_burnt};
 	if (!u256_is_zero(&action->value) && is_burnt)
 		return true;
 	for (size_t i = 0; i < sizeof(PAYING) / sizeof(PAYING[0]); i++) {
@@ -124,13 +143,16 @@ static bool payment_of_call(struct payment *p, const struct action_call *action)
 		for (int k = 0; k <= PAYING[i].to; k++)
 			word_read_address(&r, &argument[k]);
 		p->to = argument[PAYING[i].to];
-		p->only_warns = PAYING[i].only_warns;
+		p->may_burn = PAYING[i].may_burn;
 		p->has_token = PAYING[i].token != TOKEN_IS_COIN;
 		if (PAYING[i].token == TOKEN_IS_TARGET)
 			p->token = call.target;
 		else if (PAYING[i].token == 0)
 			p->token = argument[0];
-		return !r.bad;
+		if (r.bad)
+			return false;
+		p->amount = read_amount(&r, PAYING[i].signature);
+		return true;
 	}
 	return !u256_is_zero(&action->value) && action->data.size == 0;
 }
@@ -145,7 +167,8 @@ static bool payment_of(struct payment *p, const struct action *a)
 				      .chain = a->transfer.chain,
 				      .to = a->transfer.to,
 				      .has_token = a->transfer.has_token,
-				      .token = a->transfer.token};
+				      .token = a->transfer.token,
+				      .amount = a->transfer.amount};
 		return true;
 	}
 	if (a->kind != ACTION_CLOSE_CHAIN)
@@ -240,12 +263,15 @@ struct check {
 	struct evm_address safe;
 	bool has_failed; /* a request, which is reported once and not repeated
 			  */
-	struct err_text *text;
+	/* The actions were checked as a draft, so repeat no warning. */
+	bool is_quiet;
+	struct losses losses;
+	struct err_text text;
 };
 
 static void warn_unchecked(struct check *c, const char *missing)
 {
-	if (!c->has_failed)
+	if (!c->has_failed && !c->is_quiet)
 		cli_note(c->cli,
 			 "warning: recipients are not fully checked, because "
 			 "no node reports %s",
@@ -313,29 +339,45 @@ static enum err refuse(struct check *c, const struct payment *p,
 		       const char *subject, const char *problem)
 {
 	if (p->kind != PAYS_WITHDRAWAL)
-		return err_set(c->text, ERR_UNUSABLE_RECIPIENT,
+		return err_set(&c->text, ERR_UNUSABLE_RECIPIENT,
 			       "%s to %s, where nobody could use the funds",
 			       subject, problem);
 	if (c->is_known && (evm_address_equal(&p->to, &c->ours.vault) ||
 			    evm_address_equal(&p->to, &c->ours.token)))
-		return err_set(c->text, ERR_MALFORMED,
+		return err_set(&c->text, ERR_MALFORMED,
 			       "cannot withdraw to the vault or the token "
 			       "contract, because the tokens would be lost");
-	return err_set(c->text, ERR_UNUSABLE_RECIPIENT,
+	return err_set(&c->text, ERR_UNUSABLE_RECIPIENT,
 		       "cannot withdraw to %s, because the tokens would be "
 		       "lost",
 		       problem);
 }
 
-/* `subject` begins a sentence, as in "action 1 pays". A call is refused only
- * for reasons that need no node, because it is the way to make an unusual
- * payment on purpose. */
+static void add_loss(struct check *c, const struct payment *p,
+		     const char *subject, const char *problem)
+{
+	struct loss loss = {
+		.kind = LOSS_TOKEN, .token = p->token, .amount = p->amount};
+	char cause[ERR_TEXT_BYTES];
+
+	if (!p->has_token)
+		loss.kind = LOSS_COIN;
+	else if (evm_address_is_zero(&p->token) ||
+		 (c->is_known && evm_address_equal(&p->token, &c->ours.token)))
+		loss.kind = LOSS_STAKE;
+	snprintf(cause, sizeof(cause), "%s to %s", subject, problem);
+	losses_add(&c->losses, loss, cause, "correct the recipient");
+}
+
+/* `subject` begins a sentence, as in "action 1 pays". A call is the way to make
+ * an unusual payment on purpose, so most of its problems count as losses, which
+ * the user can accept. */
 static enum err check_payment(struct check *c, const struct payment *p,
 			      const char *subject)
 {
 	const char *problem = problem_of(p, NULL);
 
-	if (problem && !p->only_warns)
+	if (problem && !p->may_burn)
 		return refuse(c, p, subject, problem);
 	look_up_chain(c, p->chain);
 	if (!c->is_known)
@@ -346,11 +388,14 @@ static enum err check_payment(struct check *c, const struct payment *p,
 		problem = "another token's contract";
 	if (problem && p->kind != PAYS_CALL)
 		return refuse(c, p, subject, problem);
-	if (!problem && c->is_known)
-		problem = doubt_of(c, p);
 	if (!problem && recipient_is_ownerless(&p->to))
-		problem = "a burn or system address, from which nobody can "
-			  "recover the funds";
+		problem = "a burn or system address";
+	if (problem) {
+		add_loss(c, p, subject, problem);
+		return ERR_OK;
+	}
+	if (c->is_known && !c->is_quiet)
+		problem = doubt_of(c, p);
 	if (problem)
 		cli_note(c->cli, "warning: %s to %s", subject, problem);
 	return ERR_OK;
@@ -369,33 +414,21 @@ static enum err check_actions(struct check *c, const char *prefix,
 			 i + 1);
 		if (payment_of(&p, &actions->list[i]))
 			e = check_payment(c, &p, subject);
+		if (!e && actions->list[i].kind == ACTION_CLOSE_CHAIN)
+			stranded_add(&c->losses, c->cli,
+				     &actions->list[i].close_chain);
 	}
 	return e;
 }
 
-static enum err check_payload(struct check *c, const struct payload *payload,
-			      const struct action_list *actions)
+static enum err check_proposal(struct check *c,
+			       const struct action_list *actions)
 {
 	struct election_definition d;
 	enum err e = ERR_OK;
 
-	if (payload->kind == PAYLOAD_WITHDRAW) {
-		const struct payment p = {.kind = PAYS_WITHDRAWAL,
-					  .to = payload->withdraw.to,
-					  .has_token = true};
-
-		return check_payment(c, &p, "the withdrawal goes");
-	}
-	if (payload->kind == PAYLOAD_TRANSFER &&
-	    !public_key_is_usable(&payload->transfer.to))
-		return err_set(c->text, ERR_UNUSABLE_RECIPIENT,
-			       "the recipient is not a valid public key, so "
-			       "the stake would be lost; an EVM address cannot "
-			       "receive stake");
-	if (payload->kind == PAYLOAD_COUNCIL_ACT)
-		e = check_actions(c, "revert ", &payload->council_act.revert);
 	if (!election_of_actions(&d, actions))
-		return e ? e : check_actions(c, "", actions);
+		return check_actions(c, "", actions);
 	for (uint32_t i = 0; !e && i < d.option_count; i++) {
 		struct action room[ACTIONS_MAX];
 		const struct action_list own =
@@ -408,13 +441,75 @@ static enum err check_payload(struct check *c, const struct payload *payload,
 	return e;
 }
 
-enum err recipients_check(struct cli *cli, const struct payload *payload,
-			  const struct action_list *actions,
-			  struct err_text *text)
+/* If the draft cannot be read, the node refuses its publication. */
+static enum err check_draft(struct check *c, uint32_t number)
 {
-	struct check c = {.cli = cli, .text = text};
-	const enum err e = check_payload(&c, payload, actions);
+	struct verified_proposal draft;
+	enum err e = ERR_OK;
 
-	assets_fini(&c.assets);
+	verified_proposal_init(&draft, number);
+	if (!cli_signs_offline(c->cli) &&
+	    verified_proposal_lookup(&draft, c->cli))
+		e = check_proposal(c, &draft.actions);
+	verified_proposal_fini(&draft);
 	return e;
+}
+
+static enum err check_payload(struct check *c, const struct payload *payload,
+			      const struct action_list *actions)
+{
+	enum err e = ERR_OK;
+
+	if (payload->kind == PAYLOAD_WITHDRAW) {
+		const struct payment p = {
+			.kind = PAYS_WITHDRAWAL,
+			.to = payload->withdraw.to,
+			.has_token = true,
+			.amount =
+				loss_of_stake(payload->withdraw.amount).amount};
+
+		return check_payment(c, &p, "the withdrawal goes");
+	}
+	if (payload->kind == PAYLOAD_TRANSFER &&
+	    !public_key_is_usable(&payload->transfer.to))
+		return err_set(&c->text, ERR_UNUSABLE_RECIPIENT,
+			       "the recipient is not a valid public key, so "
+			       "the stake would be lost; an EVM address cannot "
+			       "receive stake");
+	if (payload->kind == PAYLOAD_COUNCIL_ACT)
+		e = check_actions(c, "revert ", &payload->council_act.revert);
+	return e ? e : check_proposal(c, actions);
+}
+
+/* Balances can change between saving a draft and putting it to the vote. */
+static enum err check_drafts(struct check *c, const struct payload *payload)
+{
+	enum err e = ERR_OK;
+
+	c->is_quiet = true;
+	if (payload->kind == PAYLOAD_PUBLISH)
+		return check_draft(c, payload->publish.proposal);
+	for (uint32_t i = 0; !e && payload->kind == PAYLOAD_MEETING &&
+			     i < payload->meeting.item_count;
+	     i++)
+		e = check_proposal(c, &payload->meeting.items[i].actions);
+	return e;
+}
+
+int recipients_check(struct cli *cli, const struct payload *payload,
+		     const struct action_list *actions)
+{
+	/* A draft loses nothing until it is published. */
+	const bool can_lose =
+		cli_takes(cli, "accept-loss") &&
+		!(payload->kind == PAYLOAD_SUBMIT && payload->submit.draft);
+	struct check c = {.cli = cli};
+	enum err e = check_payload(&c, payload, actions);
+
+	if (!e && can_lose)
+		e = check_drafts(&c, payload);
+	assets_fini(&c.assets);
+	if (e)
+		return cli_fail_code(cli, e, c.text.text);
+	return can_lose ? losses_refuse(cli, &c.losses) : CLI_EXIT_OK;
 }

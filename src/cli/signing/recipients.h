@@ -17,15 +17,16 @@ const char *recipient_problem(const struct action *action,
  * in `actions`, which are the payload's: those of payments, of well-known calls
  * and of close-chain. Prints a warning if the recipient is the gateway, the
  * treasury, its Safe or an unused address, and if the node does not report
- * everything that the check needs.
+ * everything that the check needs. Returns the exit code for:
  *
  * ERR_UNUSABLE_RECIPIENT
- * ERR_MALFORMED  a withdrawal to the vault or the token, as in the ledger */
-enum err recipients_check(struct cli *cli, const struct payload *payload,
-			  const struct action_list *actions,
-			  struct err_text *text) MUST_USE;
+ * ERR_MALFORMED       a withdrawal to the vault or the token, as in the ledger
+ * ERR_PREDICTED_LOSS  funds are burnt, or stranded by close-chain, also in a
+ *                     published draft or a meeting's item */
+int recipients_check(struct cli *cli, const struct payload *payload,
+		     const struct action_list *actions);
 
-/* Whether the address is a well-known burn or system address. */
+/* Whether the address is zero, or a well-known burn or system address. */
 bool recipient_is_ownerless(const struct evm_address *address);
 
 #endif

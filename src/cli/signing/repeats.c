@@ -3,6 +3,7 @@
 #include "admin/json/json.h"
 #include "base/assert.h"
 #include "cli/core/render.h"
+#include "cli/signing/losses.h"
 #include "cli/signing/sign.h"
 
 #include <ctype.h>
@@ -15,7 +16,8 @@
 #define LIST_BYTES  ((size_t)NUMBERS_MAX * 24U)
 
 const struct cli_option PAYING_OPTIONS[] = {
-	OPTION_AS, OPTION_PAY_AGAIN, OPTION_VALID, OPTION_NONCE, OPTIONS_END};
+	OPTION_AS,    OPTION_PAY_AGAIN, OPTION_ACCEPT_LOSS,
+	OPTION_VALID, OPTION_NONCE,	OPTIONS_END};
 
 /* For each number, 1 + the newest proposal that it repeats. 1 stands for a
  * repetition within the proposal, and 0 for none. */

@@ -14,7 +14,7 @@
 			"to 3 repeat proposal 12 or an earlier one"            \
 	}
 
-/* That option, and those of every command that signs. */
+/* That option, --accept-loss, and those of every command that signs. */
 extern const struct cli_option PAYING_OPTIONS[];
 
 /* Check what a proposal, a council act or a meeting's items would pay. Returns

@@ -127,8 +127,23 @@ static enum err encode_values(struct bytes *out, struct arena *arena,
 			json_push(arguments, json_null());
 	}
 
+	/* The Builder ignores the arguments if the file also has call data. */
+	const struct abi_type *quoted =
+		out->data ? NULL
+			  : call_arguments_find_quoted_false(signature,
+							     arguments);
 	const enum err e =
-		call_arguments_encode(out, arena, signature, arguments, text);
+		quoted ? err_set(text, ERR_MALFORMED,
+				 "argument %.*s: the Transaction Builder reads "
+				 "a "
+				 "quoted \"false\" in a tuple as true; remove "
+				 "the quotes",
+				 (int)quoted->name.size,
+				 quoted->name.size
+					 ? (const char *)quoted->name.data
+					 : "")
+		       : call_arguments_encode(out, arena, signature, arguments,
+					       text);
 
 	json_decref(arguments);
 	return e;

@@ -737,10 +737,11 @@ int cli_transact(struct cli *cli, const struct payload *payload,
 	enum err e = codec_tx_check_payload(payload, &text);
 
 	*result = NULL;
-	if (!e)
-		e = recipients_check(cli, payload, actions_of(payload), &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
+	failed = recipients_check(cli, payload, actions_of(payload));
+	if (failed)
+		return failed;
 	if (payload->kind == PAYLOAD_SUBMIT)
 		failed = cli_complete_submit(cli, &bound, room);
 	else if (payload->kind == PAYLOAD_AMEND)

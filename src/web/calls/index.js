@@ -12,6 +12,7 @@ import { describePayment, foldedPayment, paymentList, paymentsHeadline, SENTENCE
 import { repeatNotices } from "./repeats.js";
 import { simulation } from "./simulation.js";
 
+export { lossConfirmation } from "./losses.js";
 export { repeatNotices } from "./repeats.js";
 export { waitingNotice } from "./simulation.js";
 

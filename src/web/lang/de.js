@@ -28,7 +28,6 @@ const phrases = {
 	"outcome.restored": "Dies wurde vielleicht vor der Wiederherstellung des Servers ausgeführt. Prüfen Sie das vor einem neuen Antrag.",
 	"print": "Drucken",
 	"reason": "Begründung",
-	"recipient.ownerless": "Ein Empfänger ist eine Burn- oder Systemadresse. Niemand kann Mittel von dort zurückholen.",
 	"recipient.unchecked": "Dieser Server konnte die Empfänger nicht vollständig prüfen. Prüfen Sie jede Adresse selbst.",
 	"recipient.unused": "Ein Empfänger hat auf dieser Blockchain weder Code noch Coins oder Transaktionen. Ist es ein Safe auf einer anderen Blockchain, können die Mittel verloren gehen.",
 	"remove": "Entfernen",

@@ -27,7 +27,6 @@ const phrases = {
 	"outcome.restored": "This may have been carried out before the server was restored. Check that before proposing it again.",
 	"print": "Print",
 	"reason": "Reason",
-	"recipient.ownerless": "A recipient is a burn or system address. Nobody can recover funds from it.",
 	"recipient.unchecked": "This server could not fully check the recipients. Check each address yourself.",
 	"recipient.unused": "A recipient has no code, coins or transactions on this chain. If it is a Safe on another chain, the funds can be lost.",
 	"remove": "Remove",

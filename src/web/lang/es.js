@@ -28,7 +28,6 @@ const phrases = {
 	"outcome.restored": "Puede que esto se ejecutara antes de restaurar el servidor. Compruébelo antes de proponerlo de nuevo.",
 	"print": "Imprimir",
 	"reason": "Motivo",
-	"recipient.ownerless": "Un destinatario es una dirección de quema o del sistema. Nadie puede recuperar fondos de ella.",
 	"recipient.unchecked": "Este servidor no pudo comprobar del todo los destinatarios. Compruebe usted cada dirección.",
 	"recipient.unused": "Un destinatario no tiene código, monedas ni transacciones en esta cadena. Si es un Safe de otra cadena, los fondos pueden perderse.",
 	"remove": "Quitar",

@@ -28,7 +28,6 @@ const phrases = {
 	"outcome.restored": "Ceci a peut-être été exécuté avant la restauration du serveur. Vérifiez-le avant de le proposer à nouveau.",
 	"print": "Imprimer",
 	"reason": "Motif",
-	"recipient.ownerless": "Un destinataire est une adresse de destruction ou du système. Personne ne peut y récupérer les fonds.",
 	"recipient.unchecked": "Ce serveur n’a pas pu vérifier entièrement les destinataires. Vérifiez vous-même chaque adresse.",
 	"recipient.unused": "Un destinataire n’a ni code, ni solde, ni transactions sur cette chaîne. S’il s’agit d’un Safe d’une autre chaîne, les fonds peuvent être perdus.",
 	"remove": "Retirer",

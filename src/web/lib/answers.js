@@ -106,7 +106,8 @@
  *	contracts: {token: string, vault: string, parameters: string,
  *	gateway: string, treasury: string} | null,
  *	handover_from_ms?: string, deposits_refused?: string, anchor_only?: boolean,
- *	keys_stolen?: boolean, closing?: boolean, closed?: boolean}} ChainStatus */
+ *	keys_stolen?: boolean, closing?: boolean, closed?: boolean, open?: boolean, main?: boolean,
+ *	vault?: {state: string} | null, vault_tokens?: string, vault_closed?: boolean}} ChainStatus */
 /** @import { SimulatedCall } from "../protocol/call-defaults.js" */
 
 /**

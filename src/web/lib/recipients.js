@@ -10,9 +10,11 @@ import { ask } from "./session.js";
 /** @import { Phrase } from "./words.js" */
 
 /** `token` is null for the native coin, and 0n for the network's token. With
- * `onlyWarns`, a call may burn funds on purpose.
- * @typedef {{kind: string, chain: string, to: bigint, token: bigint | null,
- *	onlyWarns?: boolean}} Payment */
+ * `mayBurn`, a call may burn funds on purpose.
+ * @typedef {{kind: string, chain: string, to: bigint, token: bigint | null, amount?: bigint,
+ *	mayBurn?: boolean}} Payment */
+/** `amount` is in base units, or null if it is unknown.
+ * @typedef {{chain: string, token: string | null, amount: bigint | null, cause: Phrase}} Loss */
 
 // Addresses up to this one are zero or reserved for precompiled contracts.
 const PRECOMPILE_LAST = 0x100n;
@@ -20,9 +22,10 @@ const PRECOMPILE_LAST = 0x100n;
 const OWNERLESS = /^0x(0{36}|0{32}deadbeef|dead0{16}|420{34}|e{36}|f{36})/;
 const SELECTOR_DIGITS = 8;
 const WORD_DIGITS = 64;
+export const UNITS_PER_MICRO_TOKEN = 10n ** 12n;
 
 /** The well-known functions that pay: the signature, the token or its position, the
- * position of the recipient, and `onlyWarns`.
+ * position of the recipient, and `mayBurn`.
  * @type {[string, number | "coin" | "target" | "stake", number, boolean][]} */
 const PAYING = [
 	["sendNative(address,uint256)", "coin", 0, false],
@@ -49,20 +52,23 @@ function unwrap({ target, data }) {
 
 /** @param {Action} call @returns {Payment[]} */
 function paymentsOfCall(call) {
-	const coins = { kind: "call", chain: `${call.chain}`, to: BigInt(call.target), token: null };
-	const hasValue = BigInt(call.value ?? 0) > 0n;
+	const coins = { kind: "call", chain: `${call.chain}`, to: BigInt(call.target), token: null, amount: BigInt(call.value ?? 0) };
+	const hasValue = coins.amount > 0n;
 	if (hasValue && coins.to === 0n) return [coins];
 	const { target, data } = unwrap(call);
-	for (const [signature, asset, position, onlyWarns] of PAYING) {
+	for (const [signature, asset, position, mayBurn] of PAYING) {
 		const words =
 			data.length >= SELECTOR_DIGITS + (position + 1) * WORD_DIGITS &&
 			argumentsOf(data, signature);
 		if (!words) continue;
 		const token =
 			typeof asset === "number" ? words.integer(asset) : { coin: null, target, stake: 0n }[asset];
-		return [{ ...coins, to: words.integer(position), token, onlyWarns }];
+		// An NFT counts as 1. In transferFrom, 0 can be the id of an NFT.
+		const hasAmount = !/ERC721|safeTransfer/.test(signature) && data.length >= SELECTOR_DIGITS + (position + 2) * WORD_DIGITS;
+		const amount = (hasAmount && words.integer(position + 1) * (asset === "stake" ? UNITS_PER_MICRO_TOKEN : 1n)) || 1n;
+		return [{ ...coins, to: words.integer(position), token, amount, mayBurn }];
 	}
-	return hasValue && !call.data ? [{ ...coins, onlyWarns: true }] : [];
+	return hasValue && !call.data ? [{ ...coins, mayBurn: true }] : [];
 }
 
 /** @param {Action} action @returns {Payment[]} */
@@ -71,7 +77,7 @@ function paymentsOf(action) {
 	if (isCall(action)) return paymentsOfCall(action);
 	const chain = `${action.chain}`;
 	if (kind === "transfer")
-		return [{ kind, chain, to: BigInt(action.to), token: token ? BigInt(token) : null }];
+		return [{ kind, chain, to: BigInt(action.to), token: token ? BigInt(token) : null, amount: BigInt(action.amount) }];
 	const to = kind === "close-chain" && BigInt(action.stake_to ?? 0);
 	return to ? [{ kind, chain, to, token: 0n }] : [];
 }
@@ -94,6 +100,9 @@ const isLostAt = ({ kind, to, token }, ours, listed) =>
 /** @param {bigint} to */
 const addressOf = (to) => `0x${to.toString(16).padStart(40, "0")}`;
 
+/** @param {bigint} to */
+export const isOwnerless = (to) => OWNERLESS.test(addressOf(to));
+
 /** The warning about an address that somebody could control.
  * @param {Payment} payment @param {ChainStatus} status
  * @returns {Promise<Phrase | null>} */
@@ -106,8 +115,9 @@ async function doubtOf({ kind, chain, to }, { contracts, safe }) {
 	return isUsed ? null : "recipient.unused";
 }
 
-/** @param {Payment[]} payments @returns {Promise<Phrase[]>} */
-async function check(payments) {
+/** @param {Payment[]} payments @param {Loss[]} [losses] Receives the burnt funds; no account is then looked up.
+ * @returns {Promise<Phrase[]>} */
+async function check(payments, losses) {
 	if (!payments.length) return [];
 	const chains = await ask("chain.status").catch(() => []);
 	const treasury = payments.some(({ token }) => token !== null)
@@ -116,22 +126,24 @@ async function check(payments) {
 	/** @type {Set<Phrase | null>} */
 	const warnings = new Set();
 	for (const payment of payments) {
-		const { kind, chain, to, token } = payment;
+		const { kind, chain, to, token, amount = 0n } = payment;
 		const status = chains.find((each) => each.chain === chain);
 		const held = treasury?.chains.find((each) => each.chain === chain);
 		const listed = held?.balances.map((each) => each.token) ?? [];
 		const burns = to <= PRECOMPILE_LAST || to === token;
 		const isLost = burns || isLostAt(payment, status?.contracts, listed);
-		if (isLost && (kind !== "call" || (burns && !payment.onlyWarns))) {
+		const isRefused = isLost ? kind !== "call" || (burns && !payment.mayBurn) : kind === "withdrawal" && isOwnerless(to);
+		if (isRefused) {
 			const mistake = new Mistake("error.unusable_recipient");
 			if (payments.length > 1) mistake.message += ` (${addressOf(to)})`;
 			throw mistake;
 		}
 		if (!status?.contracts || (token !== null && (!held || held.problem)))
 			warnings.add("recipient.unchecked");
-		if (isLost) warnings.add("error.unusable_recipient");
-		else if (OWNERLESS.test(addressOf(to))) warnings.add("recipient.ownerless");
-		else if (status && !warnings.has("recipient.unchecked"))
+		if (isLost || isOwnerless(to)) {
+			const address = token ? addressOf(token) : token === 0n ? (status?.contracts?.token ?? addressOf(0n)) : null;
+			losses?.push({ chain, token: address, amount, cause: "loss.burnt" });
+		} else if (status && !losses && !warnings.has("recipient.unchecked"))
 			warnings.add(await doubtOf(payment, status));
 	}
 	return [...warnings].flatMap((word) => word ?? []);
@@ -142,7 +154,16 @@ async function check(payments) {
  * @param {Action[]} actions */
 export const checkRecipients = (actions) => check(actions.flatMap(paymentsOf));
 
-/** The same for a withdrawal.
+/** The funds that the actions send to addresses without an owner, which their author may intend.
+ * @param {Action[]} actions */
+export async function burntBy(actions) {
+	/** @type {Loss[]} */
+	const losses = [];
+	await check(actions.flatMap(paymentsOf), losses);
+	return losses;
+}
+
+/** Like `checkRecipients`, for a withdrawal.
  * @param {bigint} chain @param {string} to */
 export const checkWithdrawal = (chain, to) =>
 	check([{ kind: "withdrawal", chain: `${chain}`, to: BigInt(to), token: 0n }]);

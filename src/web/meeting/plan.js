@@ -1,4 +1,5 @@
 // The form that plans a meeting. One transaction has the whole agenda, as it was previewed.
+import { lossConfirmation } from "../calls/losses.js";
 import { repeatConfirmation } from "../calls/repeats.js";
 import { checkName } from "../lib/checks.js";
 import { confirmed } from "../lib/confirmed.js";
@@ -133,8 +134,9 @@ export async function planPage() {
 		if (!isMe(chair)) await checkName(chair);
 		const buttons = [submit(t(conveners_needed > 1 ? "meeting.submit" : "meeting.announce")), button(t("edit"), () => steps.edit())];
 		const repeats = await repeatConfirmation(plan.items);
-		steps.preview(form("call", [await preview(plan, chair), repeats.element], buttons, async () => {
-			await repeats.check();
+		const losses = await lossConfirmation(plan.items.flatMap(possibleActions));
+		steps.preview(form("call", [await preview(plan, chair), repeats.element, losses.element], buttons, async () => {
+			await Promise.all([repeats.check(), losses.check()]);
 			await call(plan, writing);
 		}));
 	});

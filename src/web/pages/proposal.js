@@ -33,7 +33,7 @@ import { outcomeNotice } from "../parts/chain-notices.js";
 import { columns } from "../parts/columns.js";
 import { Countdown } from "../parts/countdown.js";
 import { depositNote } from "../parts/deposit.js";
-import { proposalEffects } from "../parts/effects.js";
+import { loadCalls, proposalEffects } from "../parts/effects.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
 import { confirmObstacle, obstacleNotice } from "../parts/forecast.js";
 import { gate } from "../parts/gate.js";
@@ -176,18 +176,21 @@ async function authorTools(shown) {
 		!["draft", "submitted"].includes(state)
 	)
 		return null;
+	const actions = state === "draft" ? possibleActions(shown).filter(({ chain }) => chain) : [];
+	const losses = actions.length > 0 ? await (await loadCalls()).lossConfirmation(actions) : null;
 	return card(
 		"author",
 		t("proposal.yours"),
 		state === "draft" &&
 			form(
 				"publish",
-				await depositNote(),
+				[losses?.element, await depositNote()],
 				[
 					submit(t("propose.submit")),
 					linkButton(`/propose/${proposal}`, t("edit")),
 				],
 				async () => {
+					await losses?.check();
 					if (!(await confirmObstacle({ proposal }))) return;
 					await send({ publish: { proposal } });
 					reload(t("propose.submitted"));

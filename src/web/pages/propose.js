@@ -1,5 +1,6 @@
 // Page for writing a proposal or editing a draft. The member previews it as
 // voters will see it, and signs the previewed content.
+import { lossConfirmation } from "../calls/losses.js";
 import { completeCalls } from "../calls/proposing.js";
 import { repeatConfirmation } from "../calls/repeats.js";
 import { electionEditor, purposeMenu } from "../election/editor.js";
@@ -171,13 +172,18 @@ function steps(composer, proposal) {
 				await completeOptions(definitionOf(written), written.type);
 			}
 			written.actions = await completeCalls(written.actions, written.type);
-			const [shown, repeats] = await Promise.all([preview(written), repeatConfirmation([written])]);
+			const [shown, repeats, losses] = await Promise.all([
+				preview(written),
+				repeatConfirmation([written]),
+				lossConfirmation(possibleActions(written)),
+			]);
 			place.preview(
 				form(
 					"propose",
 					[
 						shown,
 						repeats.element,
+						losses.element,
 						doubts.map((word) => notice("warn", t(word))),
 						await duplicateNotice(written.title),
 						await depositNote(),
@@ -189,7 +195,7 @@ function steps(composer, proposal) {
 						button(t("edit"), () => place.edit()),
 					],
 					async ({ value }) => {
-						if (value !== "draft") await repeats.check();
+						if (value !== "draft") await Promise.all([repeats.check(), losses.check()]);
 						const number = await sign(
 							written,
 							proposal,

@@ -26,6 +26,9 @@ function readItem(tokens, depth) {
 	demand(/^([^,\])"]|".)/.test(token) && depth <= 2 * DEPTH_MAX, "expected a list such as [1, 2]");
 	if (token.startsWith('"'))
 		return JSON.parse(token);
+	// These keep their types, to differ from their quoted forms.
+	if (["false", "0"].includes(token.trim()))
+		return JSON.parse(token);
 	if (!Object.hasOwn(CLOSING, token))
 		return token.trim().replace(/^'([^]*)'$/, "$1");
 	const items = [];
@@ -105,6 +108,16 @@ function encodeValue({ type, components, element, length }, value) {
 	demand(items.length === parameters.length, `expected ${parameters.length} values`);
 	const bytes = join(parameters, parameters.map((each, i) => encodeValue(each, items[i])));
 	return components || length ? bytes : concat(fixed(items.length, WORD), bytes);
+}
+
+/** Whether a tuple has "false" or "0", in quotes, for a bool. The Transaction Builder encodes those strings as true.
+ * @param {Parameter} parameter @param {unknown} value A value that can be encoded. @returns {boolean} */
+export function hasQuotedFalse({ type, components, element }, value, isInTuple = false) {
+	if (!components && !element)
+		return isInTuple && type === "bool" && typeof value === "string" && /false|0/i.test(value);
+	const items = /** @type {unknown[]} */ (typeof value === "string" ? parseList(value) : value);
+	return items.some((item, i) =>
+		hasQuotedFalse(/** @type {Parameter} */ (components?.[i] ?? element), item, isInTuple || Boolean(components)));
 }
 
 /**

@@ -1,7 +1,7 @@
 // The import of a file from the Safe Transaction Builder as the actions of a proposal.
 import { CALL_BYTES, CHAIN_ACTIONS_MAX } from "./actions.js";
 import { decodeTextFile, fromHex, isEncodingError, toHex, unsigned } from "./bytes.js";
-import { decodeCall, encodeCall, readCall } from "./call-data.js";
+import { decodeCall, encodeCall, hasQuotedFalse, readCall } from "./call-data.js";
 import { demand, isRefusal, Refusal } from "./errors.js";
 import { checksumAddress } from "./evm.js";
 import { DEPTH_MAX, IDENTIFIER, parseSignature } from "./signature.js";
@@ -114,6 +114,11 @@ function dataOf({ data, contractMethod: method, contractInputsValues: values }, 
 	const listed = names.map((name, i) => values?.[name] ?? (inputs[i].type === "string" ? "" : null));
 	const encoded = given !== null && !Object.keys(values ?? {}).length ? given :
 		reading("argument", () => encodeCall(signature, listed), row, names);
+	// The Builder ignores the arguments if the file also has call data.
+	reading("argument", () => parseSignature(signature).parameters.forEach((each, i) => {
+		if (given === null && hasQuotedFalse(each, listed[i]))
+			throw new Refusal("malformed", `argument ${names[i]}: the Transaction Builder reads a quoted "false" in a tuple as true; remove the quotes`, { field: `${i}` });
+	}), row, names);
 	if (given !== null && (encoded !== given || !decodeCall(signature, given)))
 		throw new BatchRefused("mismatch", "the data differs from the method and its arguments", { row });
 	return { data: encoded, signature };

@@ -129,14 +129,10 @@ def check_deposits(c: Console) -> None:
     c.shows(f"stake deposit {c.json('key new stranger')['public_key']} 5 --from faucet --dry-run",
             "no account has this key yet")
     recorded = str((before // COIN - 8) * TOKEN)
-    c.shows(f"{backing} --dry-run", "the vault counts 8 tokens more than the ledger",
+    c.shows(f"{backing} --dry-run", "4 tokens would be lost", "deposits of 8 tokens are not final",
+            code=FAILED,
             edits=main_chain(unbacked=str(9 * TOKEN),
                              vault={"state": recorded, "contract": recorded, "equal": True}))
-    signers = c.node.rpc("chain.members")
-    on_ethereum = {**main_chain(chain="1"), "chain.members": lambda result: result.update(signers)}
-    with c.faulty("eth_chainId", "0x1") as endpoint:
-        c.shows(f"{backing} {endpoint}", "the deposit was not confirmed", "--yes overrides this",
-                code=USAGE, edits=on_ethereum)
     assert chain.tokens(chain.vault) == before
     c.shows(backing, "the tokens back existing stake",
             edits=main_chain(unbacked=str(5 * TOKEN), vault=None))

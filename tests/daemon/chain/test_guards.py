@@ -10,7 +10,7 @@ import pytest
 from lib.assertions import expect, expect_in
 from lib.chain_network import DAY_S, open_chains, verified_network, wait_status
 from lib.context import Context
-from lib.decisions import FRIEND, OTHER, decide, propose
+from lib.decisions import ACCEPT_LOSS, FRIEND, OTHER, decide, propose
 from lib.endpoint import GWEI, EndPoint, Refusal
 from lib.evm import COIN, IMPLEMENTATION
 from lib.gateway_calls import later, run_actions, send_as, struct_hash, typed_digest
@@ -403,7 +403,7 @@ def check_recipients_and_amounts(world):
     def proposal(action):
         kind = "treasury" if action.startswith("transfer") else "constitutional"
         return ["proposal", "submit", "--as", "henry_dao", "--type", kind, "--title", "Pay",
-                "--action", action, "--dry-run"]
+                "--action", action, "--dry-run", *ACCEPT_LOSS]
 
     def withdrawal(to):
         return ["stake", "withdraw", to, "1", "--as", "henry_dao", "--dry-run"]
@@ -412,10 +412,6 @@ def check_recipients_and_amounts(world):
                       proposal(f"close-chain {chain.id} stake-to={to}")):
             err = node.cli(*words, expect=0).err
             expect(err, ("warning" in err, "without code, coins or" in err), (to == unused,) * 2)
-    burn = f"0x{0xdead:040x}"
-    chain.rpc("anvil_setBalance", burn, "0x1")
-    for words in (proposal(f"transfer {chain.id} coin {burn} 1coin"), withdrawal(burn)):
-        expect_in("to a burn or system address", node.cli(*words, expect=0).err)
     refuses(node.cli, [
         (proposal(f"close-chain {chain.id} stake-to={chain.token}"), 1, "network's token"),
         (proposal(f"close-chain {chain.id} stake-to={chain.treasury}"), 1, "being closed"),
@@ -443,7 +439,8 @@ def check_deposit_by_wallet(world):
     for consequence in ("keeps 1 token permanently", "no wallet can replace", "cannot be linked",
                         "lose their votes"):
         expect_in(consequence, result.err)
-    expect_in("nothing was sent", plain(world.net, "stake", "deposit", "none", "5", "--from", safe))
+    expect_in("nothing was sent", plain(world.net, "stake", "deposit", "none", "5", "--from", safe,
+                                        *ACCEPT_LOSS))
     expect("tokens before the calls", chain.tokens(chain.vault), before)
     for call in result.data["calls"]:
         send_as(chain, safe, call["to"], call["data"])
@@ -490,7 +487,7 @@ def test_guards_policy_doctor_and_deposits(context):
     def warning(account):
         return node.cli(*deposit[:2], account, *deposit[3:], "--dry-run",
                         expect=0).data.get("warning", "")
-    expect_in("unbacked stake of only 0 tokens", warning("none"))
+    refuses(node.cli, [([*deposit[:2], "none", *deposit[3:]], 1, "stake is only 0 tokens")])
     expect_in("no account has this key", warning(node.cli(
         "key", "new", "stranger", expect=0).data["public_key"]))
     expect("the warning for an account", warning(node.node_id), "")

@@ -239,7 +239,7 @@ def test_mainchain_stake(context):
     node.cli("stake", "deposit", "mallory", "1234.5", "--from", "faucet",
              expect=0)
     main.rpc("evm_setIntervalMining", 0)
-    stalled = ["stake", "deposit", "none", "10", "--from", "faucet"]
+    stalled = ["stake", "deposit", "none", "10", "--from", "faucet", "--accept-loss", "10tokens"]
     node.cli(*stalled, "--timeout", "1", expect=7)
     interrupt_at(node, stalled, "waiting for transaction 0x")
     main.rpc("evm_mine")
@@ -247,8 +247,8 @@ def test_mainchain_stake(context):
     with EndPoint(main.url) as proxy:
         # What is sent gets there, but no answer comes back.
         proxy.after = lambda question: b"eth_sendRawTransaction" in question
-        node.cli("stake", "deposit", "none", "10", "--from", "faucet",
-                 "--endpoint", f"http://{proxy.place}", expect=0)
+        # The interrupted deposit is resumed, so it needs no --accept-loss.
+        node.cli(*stalled[:-2], "--endpoint", f"http://{proxy.place}", expect=0)
     expect("vault", main.call(main.vault, "total()(uint64)"),
            before + 1244500000)
     wallet = node.cli("key", "new", "wallet", "--evm", expect=0).data

@@ -63,7 +63,7 @@ def at_once(work, cases):
 
 def deposit(key, url, tokens=7):
     return ["stake", "deposit", "none", str(tokens), "--from", key,
-            "--endpoint", url]
+            "--accept-loss", f"{tokens}tokens", "--endpoint", url]
 
 
 def deploy(key, url, config):

@@ -73,8 +73,8 @@ def test_members_budget_exceeds_treasury(context: Context) -> None:
     net = chain_network.network(context, "treasury.timelock_ms=86400000", validators=1,
                                 voters=VOTERS, preset="members")
     payee = "0x" + "12" * 20
-    assert "--unit converts nothing" in notes(net, *(
-        "election create --as ann --title T --method greedy --budget 1400 --unit EUR "
+    notes(net, *(
+        "election create --as ann --title T --method greedy --budget 1400 "
         f"--option A --cost 700 --payee {payee} --option B --cost 700 --payee {payee}").split())
     net.wait_state(1, "voting")
     vote(net.nodes[0], 1, "ann", "A", "B")

@@ -1,0 +1,113 @@
+"""Losses that the clients can predict are refused, unless their author names an upper limit."""
+
+import pytest
+
+from lib.app import App
+from lib.chain_network import verified_network, wait_outcome, wait_status
+from lib.context import Context
+from lib.decisions import FRIEND, vote_for
+from lib.evm import COIN
+from lib.network import Node
+
+pytestmark = pytest.mark.idle
+
+BURN = f"0x{0xdead:040x}"
+SUBMIT = ("proposal", "submit", "--as", "henry_dao", "--type", "constitutional", "--title", "T")
+
+
+def refusal(node: Node, *words: str) -> str:
+    error = node.cli(*words, "--yes", expect=1).data["error"]
+    assert error["name"] == "predicted_loss", error
+    return f"{error['message']}; {error['hint']}"
+
+
+def limits(text: str) -> tuple[str, str]:
+    """The option that a refusal suggests."""
+    return "--accept-loss", text.rpartition("--accept-loss ")[2]
+
+
+def test_close_chain_names_the_stranded_funds(context: Context) -> None:
+    net, node, chain = verified_network(context)
+    chain.rpc("anvil_setBalance", chain.treasury, hex(900 * COIN))
+    node.cli("stake", "deposit", "henry_dao", "7000", "--from", "faucet", expect=0)
+    stake, tokens = (chain.tokens(owner) // COIN for owner in (chain.vault, chain.treasury))
+    wait_status(node, "the deposit is credited",
+                lambda row: int(row["vault"]["state"]) == stake * 10**6)
+    close = (*SUBMIT, "--action", f"close-chain {chain.id}")
+    text = refusal(node, *close)
+    assert f"900 coins and {stake + tokens:,} tokens would be lost" in text
+    assert "pay out the treasury first, and give close-chain a usable stake-to=" in text
+    assert refusal(node, *close[:-1], f"{close[-1]} stake-to={BURN}") == text
+    assert limits(refusal(node, *close[:-1], f"{close[-1]} stake-to={FRIEND}"))[1] == (
+        f"900coins,{tokens}tokens" if tokens else "900coins")
+    assert limits(refusal(node, *close, "--accept-loss",
+                          f"899.9coins,{stake + tokens}tokens,unknown"))[1] == "900coins"
+    for invalid in "", "900", "all", "900coins,", "1e3coins":
+        node.cli(*close, "--accept-loss", invalid, expect=3)
+
+    draft = node.cli(*close, "--draft", expect=0).data["proposal"]
+    publish = ("proposal", "publish", str(draft), "--as", "henry_dao")
+    assert refusal(node, *publish) == text
+    node.cli(*publish, *limits(text), expect=0)
+    vote_for(net, [draft])
+    wait_outcome(net, draft)
+
+
+def test_unreachable_chain_can_be_closed(context: Context) -> None:
+    net, node, chain = verified_network(context)
+    chain.kill()
+    wait_status(node, "the chain is unreachable", lambda row: not row["reachable"])
+    close = (*SUBMIT, "--action", f"close-chain {chain.id}")
+    text = refusal(node, *close)
+    assert "an unknown amount" in text
+    number = node.cli(*close, *limits(text), expect=0).data["proposal"]
+    vote_for(net, [number])
+    wait_outcome(net, number)
+
+
+def test_burns_and_excess_backing(context: Context) -> None:
+    _, node, chain = verified_network(context)
+    other = "0x" + "12" * 20
+    pay = [word for action in (
+        f"transfer {chain.id} coin {BURN} 1coin", f"transfer {chain.id} coin {BURN} 0.5coins",
+        f"transfer {chain.id} {other} {BURN} 7") for word in ("--action", action)]
+    text = refusal(node, *SUBMIT, *pay)
+    assert limits(text)[1] == f"1.5coins,{other}=7"
+    node.cli(*SUBMIT, *pay, *limits(text), "--dry-run", expect=0)
+    withdraw = ("stake", "withdraw", BURN, "2", "--as", "henry_dao", "--dry-run")
+    assert "2 tokens would be lost: the withdrawal goes to a burn" in refusal(node, *withdraw)
+    node.cli(*withdraw, "--accept-loss", "3tokens", expect=0)
+
+    budget = ("election", "create", "--as", "henry_dao", "--title", "T", "--method", "greedy",
+              "--budget", "600", "--option", "A", "--cost", "500", "--payee", FRIEND,
+              "--option", "B", "--cost", "200", "--payee", FRIEND, "--dry-run", "--unit")
+    assert "a cost of 1 EUR would pay 1 native coin" in refusal(node, *budget, "EUR")
+    node.cli(*budget, "coins", expect=0)
+
+    unbacked = int(node.rpc("chain.status")[0].get("unbacked", 0)) // 10**6
+    before = chain.tokens(chain.vault)
+    backing = ("stake", "deposit", "none", str(unbacked + 5), "--from", "faucet")
+    assert limits(refusal(node, *backing))[1] == "5tokens"
+    assert chain.tokens(chain.vault) == before
+    node.cli(*backing, "--accept-loss", "5tokens", expect=0)
+    assert limits(refusal(node, *backing))[1] == f"{unbacked + 5}tokens"
+
+
+def test_app_refuses_a_draft_that_strands_funds(context: Context) -> None:
+    net, node, chain = verified_network(context)
+    chain.rpc("anvil_setBalance", chain.treasury, hex(900 * COIN))
+    draft = node.cli(*SUBMIT, "--action", f"close-chain {chain.id} stake-to={FRIEND}", "--draft",
+                     expect=0).data["proposal"]
+    with App(context, net) as app:
+        app.sign_in("henry_dao")
+        app.go(f"/proposal/{draft}")
+        app.says("900 ", "would be lost", "abandons the treasury")
+        fields = app.driver.find_elements("name", "accept-loss")
+        for control in fields[1:]:
+            control.send_keys(str(chain.tokens(chain.treasury) // COIN))
+        fields[0].send_keys("899")
+        app.refuses("Submit for a vote", "The proposal would lose funds")
+        fields[0].clear()
+        fields[0].send_keys("900")
+        app.press("Submit for a vote")
+        net.wait_state(draft, "voting")
