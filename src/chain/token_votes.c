@@ -11,6 +11,10 @@
 
 #define IS_VALID_SIGNATURE "isValidSignature(bytes32,bytes)"
 
+/* No contract can be deployed with this prefix (EIP-3541). */
+#define DELEGATION_PREFIX	"\xef\x01\x00"
+#define DELEGATION_PREFIX_BYTES 3U
+
 #define SCREEN_GAS	      16000000U /* below the limit of EIP-7825 */
 #define SCREEN_ARGUMENTS      4U
 #define SCREEN_ITEM_BYTES     (EVM_ADDRESS_BYTES + 8U + 2U)
@@ -87,6 +91,12 @@ json_t *token_request_clock(const struct evm_address *token,
 			    const uint64_t *block)
 {
 	return view_request(token, "clock()", block);
+}
+
+json_t *token_request_code(const struct evm_address *address)
+{
+	return json_pack("[s[os]]", "eth_getCode",
+			 json_data(address->b, EVM_ADDRESS_BYTES), "latest");
 }
 
 static size_t signature_call_bytes(struct bytes signature)
@@ -187,6 +197,23 @@ const json_t *token_last_result(const json_t *results, size_t position)
 bool token_amount(struct u256 *out, const json_t *result)
 {
 	return json_read_data(out->b, U256_BYTES, result);
+}
+
+bool token_is_contract(bool *out, const json_t *result)
+{
+	struct bytes code;
+
+	if (!json_read_bytes(&code, result))
+		return false;
+
+	const bool is_delegation =
+		code.size == DELEGATION_PREFIX_BYTES + EVM_ADDRESS_BYTES &&
+		memcmp(code.data, DELEGATION_PREFIX, DELEGATION_PREFIX_BYTES) ==
+			0;
+
+	*out = code.size > 0 && !is_delegation;
+	free((void *)code.data);
+	return true;
 }
 
 enum token_verdict token_signature_verdict(const json_t *result)

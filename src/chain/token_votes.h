@@ -60,6 +60,8 @@ json_t *token_request_supply(const struct evm_address *token,
 /* clock() of ERC-6372. A `block` of NULL selects the latest block. */
 json_t *token_request_clock(const struct evm_address *token,
 			    const uint64_t *block);
+/* The code at an address in the latest block. */
+json_t *token_request_code(const struct evm_address *address);
 /* isValidSignature, with TOKEN_SIGNATURE_GAS. */
 json_t *token_request_signature(const struct evm_address *wallet,
 				const struct hash *digest,
@@ -80,6 +82,9 @@ const json_t *token_last_result(const json_t *results, size_t position);
 /* Returns false unless the result is exactly one EVM word, so an error, a
  * revert or the empty result of an address without code is never zero. */
 bool token_amount(struct u256 *out, const json_t *result);
+/* Whether that code is a contract's. An address without code, or with a
+ * delegation of EIP-7702, has its own key. Returns false if the call failed. */
+bool token_is_contract(bool *out, const json_t *result);
 enum token_verdict token_signature_verdict(const json_t *result);
 /* The number of results in the output of a screening; 0 if it is malformed. */
 size_t token_screen_count(struct bytes output);

@@ -35,6 +35,7 @@ libcli_a_SOURCES = \
 	src/cli/power/token_probe.c src/cli/power/token_probe.h \
 	src/cli/power/verify.c \
 	src/cli/signing/attestation.c src/cli/signing/attestation.h \
+	src/cli/signing/grant_file.c src/cli/signing/grant_file.h \
 	src/cli/testnet/demo_token.c src/cli/testnet/demo_token.h \
 	src/cli/core/advice.c \
 	src/cli/core/advice.h \

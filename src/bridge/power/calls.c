@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "bridge/endpoint_check.h"
 #include "bridge/mainchain.h"
+#include "bridge/power/routes.h"
 #include "bridge/power/work.h"
 #include "chain/token_votes.h"
 #include "crypto/keyed_uthash.h"
@@ -22,6 +23,11 @@
  * extended if a holder's request failed shortly before its end. */
 #define WITHHOLD_DIVISOR 4U
 
+/* In place of a probe's window, it selects the code of the address. */
+#define CODE_WINDOW UINT64_MAX
+/* A contract can have 64 KiB of code, and a response is limited to 8 MiB. */
+#define BATCH_CODES 32U
+
 /* Buckets count in units of 1/86,400 of a call, so that their rate per second
  * is the number of calls per day. */
 #define CALL		 (MS_DAY / MS_SECOND)
@@ -39,6 +45,7 @@ struct power_call {
 	uint64_t power;
 	uint32_t reading;
 	bool is_probe;
+	bool is_code, is_contract;
 	json_t *request;	  /* owned, until it has a result */
 	struct power_payer payer; /* zeros once it is refunded */
 	struct bucket entries;
@@ -173,7 +180,7 @@ static void finish(struct power_call *call, enum err result, uint64_t for_ms)
 
 /* --- Votes --- */
 
-/* `window` is 0 except for a probe. */
+/* `window` is 0 for a holder's votes. */
 static struct hash votes_id(const struct reading *reading,
 			    const struct evm_address *address, uint64_t window)
 {
@@ -210,6 +217,8 @@ static enum err look_up(struct power_work *w, uint64_t *out,
 	const struct hash id = votes_id(reading, address, window);
 	struct power_calls *all = &w->calls;
 	struct power_call *call = find(all, &id);
+	const bool is_code = window == CODE_WINDOW;
+	const bool is_probe = window > 0 && !is_code;
 
 	if (is_current(call)) {
 		*out = call->power;
@@ -221,7 +230,7 @@ static enum err look_up(struct power_work *w, uint64_t *out,
 	const enum err e = begin(w, &call, &id, payer, false);
 
 	/* A call for another reading can have caused the pause. */
-	if (e == ERR_CHAIN_UNREACHABLE && window == 0)
+	if (e == ERR_CHAIN_UNREACHABLE && !is_probe)
 		withhold_probes(w, reading->epoch);
 	if (e)
 		return e;
@@ -232,9 +241,11 @@ static enum err look_up(struct power_work *w, uint64_t *out,
 		return ERR_OK;
 	}
 	call->reading = reading->epoch;
-	call->is_probe = window > 0;
-	call->request = token_request_votes(w->token, address,
-					    reading->point.timepoint);
+	call->is_probe = is_probe;
+	call->is_code = is_code;
+	call->request = is_code ? token_request_code(address)
+				: token_request_votes(w->token, address,
+						      reading->point.timepoint);
 	DL_APPEND(all->votes_queue, call);
 	return ERR_BUSY;
 }
@@ -245,6 +256,29 @@ enum err power_call_votes(struct power_work *w, uint64_t *out,
 			  const struct power_payer *payer)
 {
 	return look_up(w, out, reading, address, 0, payer);
+}
+
+/* The charge for the votes covers the first call for the code. */
+enum err power_call_holder(struct power_work *w, uint64_t *power,
+			   bool *is_contract, const struct reading *reading,
+			   const struct evm_address *address,
+			   const struct power_payer *payer)
+{
+	const enum err votes =
+		power_call_votes(w, power, reading, address, payer);
+
+	if (votes != ERR_OK && votes != ERR_BUSY)
+		return votes;
+
+	const struct hash id = votes_id(reading, address, CODE_WINDOW);
+	uint64_t unused = 0;
+	const enum err code = look_up(w, &unused, reading, address, CODE_WINDOW,
+				      find(&w->calls, &id) ? payer : NULL);
+
+	if (votes || code)
+		return votes ? votes : code;
+	*is_contract = find(&w->calls, &id)->is_contract;
+	return ERR_OK;
 }
 
 /* Probes share their calls within a window. The end of a vote begins a new
@@ -349,6 +383,21 @@ static void take_votes(struct power_work *w, struct power_call *call,
 	finish(call, ERR_CHAIN_UNREACHABLE, FAILED_MS);
 }
 
+static void take_code(struct power_work *w, struct power_call *call,
+		      const json_t *result)
+{
+	struct err_text why = {"the result of eth_getCode is invalid"};
+
+	if (token_is_contract(&call->is_contract, result)) {
+		finish(call, ERR_OK, 0);
+		return;
+	}
+	(void)chain_result_error(result, &why);
+	withhold_probes(w, call->reading);
+	w->calls.problem = why;
+	finish(call, ERR_CHAIN_UNREACHABLE, FAILED_MS);
+}
+
 static void repeat_batch(struct power_calls *all)
 {
 	while (all->batch_count > 0) {
@@ -381,7 +430,9 @@ static void on_batch(void *context, enum err e, const json_t *results,
 	if (!e && verdict == ERR_BUSY)
 		repeat_batch(all);
 	for (size_t i = 0; i < all->batch_count; i++) {
-		if (is_valid)
+		if (is_valid && all->batch[i]->is_code)
+			take_code(w, all->batch[i], json_array_get(results, i));
+		else if (is_valid)
 			take_votes(w, all->batch[i],
 				   json_array_get(results, i));
 		else
@@ -412,13 +463,17 @@ static void send_batch(struct power_work *w)
 		power_governance(w), all->votes_queue->reading);
 	json_t *requests = json_array();
 	struct power_call *next = all->votes_queue;
+	unsigned codes = 0;
 
-	while (next && all->batch_count < POWER_BATCH_CALLS) {
+	while (next && all->batch_count < POWER_BATCH_CALLS &&
+	       codes < BATCH_CODES) {
 		struct power_call *call = next;
 
 		next = call->next;
-		if (call->reading == reading->epoch)
-			add_to_batch(all, requests, call);
+		if (call->reading != reading->epoch)
+			continue;
+		codes += call->is_code;
+		add_to_batch(all, requests, call);
 	}
 	power_history_request(w, &all->check, reading->epoch, requests);
 
@@ -441,31 +496,36 @@ void power_grant_digest(struct hash *out, const struct power_work *w,
 	grant_digest(out, &scope, &entry->grant);
 }
 
-enum err power_call_wallet(struct power_work *w,
+enum err power_call_wallet(struct power_work *w, const struct reading *reading,
 			   const struct power_entry *entry,
 			   const struct power_payer *payer)
 {
 	const struct bytes signature = entry->grant.signature;
+	const struct hash scope = votes_id(reading, &entry->address, 0);
 	struct hash digest;
 	struct hash id;
 
 	power_grant_digest(&digest, w, entry);
 	keccak256(&id, signature.data, signature.size);
 	keccak256_pair(&id, &digest, &id);
+	keccak256_pair(&id, &scope, &id);
 
 	struct power_call *call = find(&w->calls, &id);
 	struct err_text unused;
 
 	if (is_current(call))
 		return call->result;
-	/* Its state may show the wallet's former owners. */
-	if (endpoint_check_problem(w->chain, &unused))
-		return ERR_CHAIN_UNREACHABLE;
 
-	const enum err e = begin(w, &call, &id, payer, true);
+	/* A stalled endpoint's state may show the wallet's former owners. */
+	const enum err e = endpoint_check_problem(w->chain, &unused)
+				   ? ERR_CHAIN_UNREACHABLE
+				   : begin(w, &call, &id, payer, true);
 
+	if (e == ERR_CHAIN_UNREACHABLE && power_entry_is_renewal(w, entry))
+		withhold_probes(w, reading->epoch);
 	if (e)
 		return e;
+	call->reading = reading->epoch;
 	call->request =
 		token_request_signature(&entry->address, &digest, signature);
 	DL_APPEND(w->calls.wallet_queue, call);
@@ -490,6 +550,14 @@ static void on_wallet(void *context, enum err e, const json_t *results,
 			       ? ERR_BAD_GRANT
 			       : ERR_CHAIN_UNREACHABLE,
 		       FAILED_MS);
+	/* A contract can make its own call fail, so a call to the token decides
+	 * whether this is an outage. */
+	if (verdict == TOKEN_SIGNATURE_UNKNOWN)
+		(void)power_call_reading(
+			w,
+			governance_reading(power_governance(w),
+					   w->calls.wallet->reading),
+			power_now_ms(w));
 	w->calls.wallet = NULL;
 	mainchain_look(w->main);
 }

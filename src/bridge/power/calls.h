@@ -53,6 +53,11 @@ enum err power_call_votes(struct power_work *w, uint64_t *out,
 			  const struct reading *reading,
 			  const struct evm_address *address,
 			  const struct power_payer *payer) MUST_USE;
+/* The same for a known holder, and whether its address is a contract now. */
+enum err power_call_holder(struct power_work *w, uint64_t *power,
+			   bool *is_contract, const struct reading *reading,
+			   const struct evm_address *address,
+			   const struct power_payer *payer) MUST_USE;
 /* Return the charge for that call, whose result has led to an entry. */
 void power_call_refund(struct power_work *w, const struct reading *reading,
 		       const struct evm_address *address);
@@ -67,8 +72,9 @@ enum err power_call_reading(struct power_work *w, const struct reading *reading,
 /* Whether the readings of the open votes could be read at about the wall-clock
  * time `time_ms`, and no call has failed recently. Needs a first reading. */
 enum err power_call_probe(struct power_work *w, uint64_t time_ms) MUST_USE;
-/* ERC-1271's verdict on an entry's grant: ERR_OK or ERR_BAD_GRANT. */
-enum err power_call_wallet(struct power_work *w,
+/* ERC-1271's verdict on an entry's grant: ERR_OK or ERR_BAD_GRANT. No verdict
+ * is reused for another reading. */
+enum err power_call_wallet(struct power_work *w, const struct reading *reading,
 			   const struct power_entry *entry,
 			   const struct power_payer *payer) MUST_USE;
 /* Charge `calls` other calls. Returns false if an allowance is spent. */

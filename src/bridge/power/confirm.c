@@ -122,7 +122,8 @@ static enum err verify_grant(struct pass *p, uint32_t index,
 
 	if (!entry->has_grant || page_bits_has(&p->check->proven, index))
 		return ERR_OK;
-	if (power_check_site(p->w->main->host.config, &entry->grant, NULL)) {
+	if (!power_entry_is_renewal(p->w, entry) &&
+	    power_check_site(p->w->main->host.config, &entry->grant, NULL)) {
 		page_bits_add(&p->check->bad, index);
 		return ERR_BAD_GRANT;
 	}
@@ -178,7 +179,8 @@ static void refund_settled(struct power_work *w, const struct page_check *check)
 }
 
 /* The call is queued first, so that a page needs only one batch. A wallet's
- * refusal is no dispute, because its owners can change between two calls. */
+ * refusal is no dispute, because its owners can change between two calls. Nor
+ * is a contract's entry without a grant, which an earlier release sponsors. */
 static enum err check_entry(struct pass *p, uint32_t index,
 			    const struct power_entry *entry)
 {
@@ -186,12 +188,16 @@ static enum err check_entry(struct pass *p, uint32_t index,
 	const struct reading *reading = governance_reading(g, p->page->reading);
 	struct err_text unused;
 	uint64_t power = 0;
+	bool lacks_grant = false;
 	enum err e = governance_check_entry(g, p->page->reading, entry,
 					    power_now_ms(p->w), &unused);
 
-	if (!e)
+	if (!e && entry->has_grant)
 		e = power_call_votes(p->w, &power, reading, &entry->address,
 				     &p->payer);
+	else if (!e)
+		e = power_call_holder(p->w, &power, &lacks_grant, reading,
+				      &entry->address, &p->payer);
 	if (e == ERR_BUSY)
 		note_call(p, index, &entry->address);
 	if (!e && !reading->is_lost && power != entry->power) {
@@ -202,8 +208,10 @@ static enum err check_entry(struct pass *p, uint32_t index,
 		e = verify_grant(p, index, entry);
 	if (e)
 		return e;
-	if (entry->has_grant && !page_bits_has(&p->check->by_key, index))
-		e = power_call_wallet(p->w, entry, &p->payer);
+	if (lacks_grant)
+		e = ERR_BAD_GRANT;
+	else if (entry->has_grant && !page_bits_has(&p->check->by_key, index))
+		e = power_call_wallet(p->w, reading, entry, &p->payer);
 	if (e == ERR_BAD_GRANT)
 		page_bits_add(&p->check->bad, index);
 	if (!e)

@@ -91,6 +91,15 @@ static bool is_grant_only(const struct power_work *w, uint32_t epoch,
 	return entry->has_grant && reading && reading->is_lost;
 }
 
+bool power_entry_is_renewal(const struct power_work *w,
+			    const struct power_entry *entry)
+{
+	return entry->grant.kind == GRANT_LINK &&
+	       has_grant(governance_find_holder(power_governance(w), NULL,
+						&entry->address),
+			 entry);
+}
+
 bool power_entry_has_settled(const struct power_work *w, uint32_t reading,
 			     const struct power_entry *entry)
 {
@@ -103,7 +112,8 @@ bool power_entry_has_settled(const struct power_work *w, uint32_t reading,
 		is_grant_only(w, reading, entry));
 }
 
-/* Check the request against the state, and remove a grant that has settled.
+/* Check the request against the state, and remove an outdated grant of the
+ * current key.
  * Returns ERR_ALREADY_KNOWN, and sets *power, if nothing remains to be done. */
 static enum err check_state(const struct power_work *w, uint64_t *power,
 			    struct power_request *r, struct err_text *text)
@@ -131,7 +141,9 @@ static enum err check_state(const struct power_work *w, uint64_t *power,
 		if (holder_power_in(holder, r->reading, power) ||
 		    is_grant_only(w, r->reading, &r->entry))
 			return ERR_ALREADY_KNOWN;
-		r->entry = (struct power_entry){.address = r->entry.address};
+		if (r->entry.grant.issued_s < holder->issued_s)
+			r->entry = (struct power_entry){
+				.address = r->entry.address};
 	}
 
 	struct power_entry least = r->entry;
@@ -161,8 +173,10 @@ static enum err check_signatures(const struct power_work *w,
 	if (!sign_verify(&r->key, digest.b, HASH_BYTES, &r->signature))
 		return err_set(text, ERR_BAD_SIGNATURE,
 			       "the voting key has not signed this request");
+	out->is_renewal = power_entry_is_renewal(w, entry);
 	if (entry->has_grant) {
-		if (power_check_site(w->main->host.config, &entry->grant, text))
+		if (!out->is_renewal &&
+		    power_check_site(w->main->host.config, &entry->grant, text))
 			return ERR_BAD_GRANT;
 		power_grant_digest(&digest, w, entry);
 		if (!grant_is_proven(&entry->grant, &digest))
@@ -174,7 +188,7 @@ static enum err check_signatures(const struct power_work *w,
 	}
 	out->reading = r->reading;
 	out->entry = *entry;
-	out->is_holder = !out->needs_wallet &&
+	out->is_holder = (out->is_renewal || !out->needs_wallet) &&
 			 governance_find_holder(power_governance(w), NULL,
 						&entry->address);
 	return ERR_OK;
@@ -432,8 +446,17 @@ static void set_failure(struct power_progress *out, enum err e)
 		out->state = POWER_REFUSED;
 }
 
-static const char *explanation(enum err e)
+static const char *explanation(enum err e, const struct checked_request *r)
 {
+	if (e == ERR_BAD_GRANT && r->is_renewal)
+		return r->entry.has_grant
+			       ? "the contract wallet does not accept this "
+				 "key's grant "
+				 "(ERC-1271); its owners may have changed"
+			       : "a contract wallet needs its grant in each "
+				 "reading, "
+				 "and this request lacks the current grant; "
+				 "link the key again";
 	if (e == ERR_BELOW_MINIMUM_STAKE)
 		return "the address had too little voting power at the reading";
 	if (e == ERR_BAD_GRANT)
@@ -458,7 +481,7 @@ static void describe(struct power_progress *out, const struct mainchain *m,
 		return;
 	set_failure(out, e);
 	out->power = verdict->power;
-	err_set(&out->text, e, "%s%s", explanation(e),
+	err_set(&out->text, e, "%s%s", explanation(e, &route->request),
 		verdict->code && !includes_honest(m, verdict->weight)
 			? " (not verified: this node reaches too few "
 			  "validators)"

@@ -16,9 +16,10 @@ struct power_route;
 struct checked_request {
 	struct hash id;
 	uint32_t reading;
-	struct power_entry entry; /* without a grant that has settled */
-	bool needs_wallet;	  /* ERC-1271 decides about the grant */
-	bool is_holder; /* it is from an address that has an account */
+	struct power_entry entry;
+	bool is_renewal;   /* see power_entry_is_renewal() */
+	bool needs_wallet; /* ERC-1271 decides about the grant */
+	bool is_holder;	   /* it is from an address that has an account */
 };
 
 struct power_routes {
@@ -30,6 +31,10 @@ void power_routes_fini(struct power_routes *routes);
 /* Send the sponsor's result to the peer, which may be this node. */
 void power_routes_report(struct mainchain *m, const struct public_key *peer,
 			 const struct checked_request *request, enum err code);
+/* Whether the entry would give power to a known holder and leave its voting key
+ * as it is. A contract wallet must then still accept the key's grant. */
+bool power_entry_is_renewal(const struct power_work *w,
+			    const struct power_entry *entry);
 /* Whether the ledger has the entry's power and its grant, or a newer grant. */
 bool power_entry_has_settled(const struct power_work *w, uint32_t reading,
 			     const struct power_entry *entry);

@@ -196,23 +196,54 @@ static bool is_in_own_page(const struct power_work *w,
 	return false;
 }
 
+/* An address with its own key needs no grant, so its entry omits the grant. A
+ * contract's calls have a stranger's limits, because a former owner could
+ * otherwise spend the allowance of all known holders. */
+static enum err check_renewal(struct power_work *w, struct sponsored *s,
+			      const struct reading *reading)
+{
+	const struct power_payer payer = payer_of(&w->sponsor, s);
+	struct checked_request *r = &s->request;
+	bool is_contract = false;
+	const enum err e =
+		power_call_holder(w, &r->entry.power, &is_contract, reading,
+				  &r->entry.address, &payer);
+
+	if (e)
+		return e;
+	if (!is_contract) {
+		r->entry = (struct power_entry){.address = r->entry.address,
+						.power = r->entry.power};
+		r->needs_wallet = false;
+	} else if (!r->entry.has_grant) {
+		return ERR_BAD_GRANT;
+	} else if (r->is_holder) {
+		r->is_holder = false;
+		s->queued = queued_by(&w->sponsor, r, &s->peer);
+		++*s->queued;
+	}
+	return ERR_OK;
+}
+
 /* A wallet is called only if its address has enough power, because that call
  * runs a stranger's code. */
 static enum err check(struct power_work *w, struct sponsored *s)
 {
 	const struct governance *g = power_governance(w);
-	const struct power_payer payer = payer_of(&w->sponsor, s);
 	struct checked_request *r = &s->request;
 	const struct reading *reading = governance_reading(g, r->reading);
 	struct err_text unused;
-	enum err e = power_call_votes(w, &r->entry.power, reading,
-				      &r->entry.address, &payer);
+	enum err e = r->is_renewal ? check_renewal(w, s, reading) : ERR_OK;
+	const struct power_payer payer = payer_of(&w->sponsor, s);
 
+	if (!e)
+		e = power_call_votes(w, &r->entry.power, reading,
+				     &r->entry.address, &payer);
 	if (!e)
 		e = governance_check_entry(g, r->reading, &r->entry,
 					   power_now_ms(w), &unused);
 	if (!e && r->needs_wallet)
-		e = power_call_wallet(w, &r->entry, &payer);
+		e = power_call_wallet(w, reading, &r->entry, &payer);
 	if (!e && is_in_own_page(w, r))
 		e = ERR_ALREADY_KNOWN;
 	if (!e && !power_call_count_entry(w, reading, &r->entry.address))

@@ -28,7 +28,6 @@ struct link {
 	struct attestation order;
 	struct key_info wallet; /* of --evm */
 	struct power_grant grant;
-	struct power_grant plain;
 	struct evm_signature made;
 	struct bytes pasted; /* Owned. */
 	struct grant_scope scope;
@@ -257,15 +256,6 @@ static int print_text(const struct link *l)
 	return cli_emit(l->cli, o, show_text);
 }
 
-static int prove(struct link *l, struct power_grant *grant)
-{
-	struct hash digest, proven;
-
-	grant_digest(&digest, &l->scope, grant);
-	grant_proof_digest(&proven, &digest);
-	return cli_sign_digest(l->cli, &grant->proof, l->key, &proven);
-}
-
 static int send_grant(struct link *l)
 {
 	int failed = CLI_EXIT_OK;
@@ -274,17 +264,7 @@ static int send_grant(struct link *l)
 		failed = wallet_sign(l->cli, &l->made, &l->wallet, &l->digest);
 		l->grant.signature =
 			(struct bytes){l->made.b, EVM_SIGNATURE_BYTES};
-	} else if (l->grant.kind == GRANT_LINK && l->grant.site[0] &&
-		   !grant_is_signed(&l->grant, &l->digest, &l->order.address)) {
-		/* The wallet may have signed the plain text before an upgrade.
-		 */
-		l->plain = l->grant;
-		l->plain.site[0] = '\0';
-		l->order.alternative = &l->plain;
-		failed = prove(l, &l->plain);
 	}
-	if (!failed)
-		failed = prove(l, &l->grant);
 	return failed ? failed : obtain_and_show(l->cli, &l->order);
 }
 

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/signing/grant_file.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "crypto/power_request.h"
@@ -148,42 +149,68 @@ static int fail_waiting(struct cli *cli, const json_t *state)
 
 /* ---- Requests ---- */
 
-static int sign_request(struct cli *cli, json_t **out,
-			const struct attestation *order, const json_t *holder)
+/* A request for the holder and the reading of a result of power.holder. */
+struct request {
+	const struct attestation *order;
+	uint32_t reading;
+	struct evm_address address;
+	struct grant_scope scope;
+	const struct power_grant *grant; /* of the order, `stored` or NULL */
+	struct power_grant stored;
+	uint8_t signature[GRANT_SIGNATURE_BYTES]; /* of `stored` */
+};
+
+static int put_grant(struct cli *cli, json_t *params, const struct request *r,
+		     const struct power_grant *grant)
 {
-	const uint32_t reading = (uint32_t)json_get_number(holder, "reading");
-	const struct power_grant *grant = order->grant;
-	struct evm_address address = order->address;
-	struct signature signature;
+	struct signature proof;
 	struct hash digest;
 
-	if (!grant &&
-	    !evm_address_parse(&address, json_get_text(holder, "address")))
-		return cli_fail_code(cli, ERR_RPC_PARSE,
-				     "the node's response has no address");
-	power_request_digest(&digest, &order->genesis, reading, &address);
+	grant_digest(&digest, &r->scope, grant);
+	grant_proof_digest(&digest, &digest);
 
-	const int failed =
-		cli_sign_digest(cli, &signature, order->key, &digest);
+	const int failed = cli_sign_digest(cli, &proof, r->order->key, &digest);
 
 	if (failed)
 		return failed;
-	*out = cli_params_number("reading", reading);
-	json_put(*out, "address", json_address(&address));
-	json_put(*out, "key", json_key(secret_key_public(order->key)));
-	json_put(*out, "signature", json_hex(signature.b, SIGNATURE_BYTES));
-	if (!grant)
-		return CLI_EXIT_OK;
-	json_put(*out, "issued_s", json_u64(grant->issued_s));
-	json_put(*out, "proof", json_hex(grant->proof.b, SIGNATURE_BYTES));
+	json_put(params, "issued_s", json_u64(grant->issued_s));
+	json_put(params, "proof", json_hex(proof.b, SIGNATURE_BYTES));
 	if (grant->site[0])
-		json_put(*out, "site", json_string(grant->site));
-	json_put_flag(*out, "revoke", grant->kind != GRANT_LINK);
+		json_put(params, "site", json_string(grant->site));
+	json_put_flag(params, "revoke", grant->kind != GRANT_LINK);
 	if (grant->kind != GRANT_SURRENDER)
 		json_put(
-			*out, "grant",
+			params, "grant",
 			json_hex(grant->signature.data, grant->signature.size));
 	return CLI_EXIT_OK;
+}
+
+/* `grant` may be NULL. The caller frees *out, also after a failure. */
+static int sign_request(struct cli *cli, json_t **out, const struct request *r,
+			const struct power_grant *grant)
+{
+	const struct secret_key *key = r->order->key;
+	struct signature signature;
+	struct hash digest;
+
+	power_request_digest(&digest, r->scope.genesis, r->reading,
+			     &r->address);
+
+	const int failed = cli_sign_digest(cli, &signature, key, &digest);
+
+	if (failed)
+		return failed;
+	*out = cli_params_number("reading", r->reading);
+	json_put(*out, "address", json_address(&r->address));
+	json_put(*out, "key", json_key(secret_key_public(key)));
+	json_put(*out, "signature", json_hex(signature.b, SIGNATURE_BYTES));
+	return grant ? put_grant(cli, *out, r, grant) : CLI_EXIT_OK;
+}
+
+static bool is_bad_grant(const json_t *state)
+{
+	return strcmp(json_get_text(state, "reason"),
+		      error_name(ERR_BAD_GRANT)) == 0;
 }
 
 static bool has_state(const json_t *response, const char *state)
@@ -191,19 +218,46 @@ static bool has_state(const json_t *response, const char *state)
 	return strcmp(json_get_text(response, "state"), state) == 0;
 }
 
-static int conclude(struct cli *cli, const json_t *state, uint32_t proposal)
+static int fail_renewal(struct cli *cli, const json_t *state,
+			const struct request *r)
+{
+	char address[EVM_ADDRESS_TEXT_BYTES];
+	struct err_text hint;
+
+	evm_address_format(address, &r->address);
+	if (r->grant)
+		err_set(&hint, ERR_BAD_GRANT,
+			"no transaction was sent; the wallet's present owners "
+			"must sign a new grant: `bcai-gov power link KEY "
+			"--address %s`",
+			address);
+	else
+		err_set(&hint, ERR_BAD_GRANT,
+			"no transaction was sent; run `bcai-gov power link KEY "
+			"--address %s` "
+			"to sign again, or add --issued %" PRIu64
+			" and the earlier --signature",
+			address, r->stored.issued_s);
+	return cli_fail_with(cli, ERR_BAD_GRANT, json_get_text(state, "text"),
+			     hint.text);
+}
+
+static int conclude(struct cli *cli, const json_t *state,
+		    const struct request *r)
 {
 	if (has_state(state, "attested"))
 		return CLI_EXIT_OK;
 	if (has_state(state, "no_power"))
-		return fail_without_power(cli, state, proposal);
+		return fail_without_power(cli, state, r->order->proposal);
+	if (!r->order->grant && is_bad_grant(state))
+		return fail_renewal(cli, state, r);
 	return has_state(state, "refused") ? fail_refused(cli, state)
 					   : fail_waiting(cli, state);
 }
 
 /* The node forgets a request unless it is repeated. */
 static int repeat_request(struct cli *cli, const json_t *request,
-			  const json_t *alternative, uint32_t proposal)
+			  const json_t *alternative, const struct request *r)
 {
 	const uint64_t start_ms = clock_mono_ms();
 	bool is_noted = false;
@@ -216,14 +270,13 @@ static int repeat_request(struct cli *cli, const json_t *request,
 
 		if (code)
 			return code;
-		if (alternative && strcmp(json_get_text(state, "reason"),
-					  error_name(ERR_BAD_GRANT)) == 0) {
+		if (alternative && is_bad_grant(state)) {
 			request = alternative;
 			alternative = NULL;
 		} else if (waited_ms >= cli->timeout_ms ||
 			   (!has_state(state, "pending") &&
 			    !has_state(state, "unavailable"))) {
-			code = conclude(cli, state, proposal);
+			code = conclude(cli, state, r);
 			json_decref(state);
 			return code;
 		}
@@ -302,25 +355,96 @@ static int find_holder(struct cli *cli, const struct attestation *order,
 	return e ? cli_refused(cli, &error) : CLI_EXIT_OK;
 }
 
+/* Whether ERC-1271 decides about the request's grant. */
+static bool needs_wallet(const struct request *r)
+{
+	struct hash digest;
+
+	if (!r->grant || r->grant->kind != GRANT_LINK)
+		return false;
+	grant_digest(&digest, &r->scope, r->grant);
+	return !grant_is_signed(r->grant, &digest, &r->address);
+}
+
+static int send_request(struct cli *cli, const struct request *r)
+{
+	json_t *params = NULL;
+	json_t *alternative = NULL;
+	int failed = sign_request(cli, &params, r, r->grant);
+
+	/* The wallet may have signed the plain text before an upgrade. */
+	if (!failed && needs_wallet(r) && r->grant->site[0]) {
+		struct power_grant plain = *r->grant;
+
+		plain.site[0] = '\0';
+		failed = sign_request(cli, &alternative, r, &plain);
+	}
+	if (!failed)
+		failed = repeat_request(cli, params, alternative, r);
+	json_decref(alternative);
+	json_decref(params);
+	return failed;
+}
+
+static int store_grant(struct cli *cli, const struct request *r, bool replaces)
+{
+	struct err_text text = {""};
+	const enum err e = grant_file_write(cli->keys, &r->scope, r->grant,
+					    replaces, &text);
+
+	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
+}
+
+/* The grant is stored first, because it can settle after a timeout. If the
+ * ledger has it already, only a signature that the validators have verified
+ * replaces the stored one, and they verify none for attested power. */
+static int link_contract(struct cli *cli, const struct request *r,
+			 const json_t *holder)
+{
+	const bool has_settled =
+		has_key(holder, r->order->key) &&
+		json_get_number(holder, "issued_s") == r->grant->issued_s;
+	int failed = store_grant(cli, r, !has_settled);
+
+	if (!failed)
+		failed = send_request(cli, r);
+	if (!failed && has_settled && !has_power(holder))
+		failed = store_grant(cli, r, true);
+	return failed;
+}
+
+static int request_for(struct cli *cli, const struct attestation *order,
+		       const json_t *holder)
+{
+	struct request r = {
+		.order = order,
+		.reading = (uint32_t)json_get_number(holder, "reading"),
+		.address = order->address,
+		.scope = {&order->genesis, cli_power_token(cli), &r.address},
+		.grant = order->grant,
+		.stored = {.key = *secret_key_public(order->key),
+			   .issued_s = json_get_number(holder, "issued_s")}};
+
+	if (order->grant)
+		return needs_wallet(&r) ? link_contract(cli, &r, holder)
+					: send_request(cli, &r);
+	if (!evm_address_parse(&r.address, json_get_text(holder, "address")) ||
+	    r.stored.issued_s > GRANT_ISSUED_MAX_S)
+		return cli_fail_code(cli, ERR_RPC_PARSE,
+				     "the node's response has no valid holder");
+	if (grant_file_read(&r.stored, r.signature, cli->keys, &r.scope))
+		r.grant = &r.stored;
+	return send_request(cli, &r);
+}
+
 /* Replace *holder by its state after the request. The node's "attested" is not
  * proven, but that state is. */
 static int request(struct cli *cli, const struct attestation *order,
 		   json_t **holder)
 {
 	const uint64_t reading = json_get_number(*holder, "reading");
-	json_t *params = NULL;
-	json_t *alternative = NULL;
-	struct attestation second = *order;
-	int failed = sign_request(cli, &params, order, *holder);
+	int failed = request_for(cli, order, *holder);
 
-	second.grant = order->alternative;
-	if (!failed && second.grant)
-		failed = sign_request(cli, &alternative, &second, *holder);
-	if (!failed)
-		failed = repeat_request(cli, params, alternative,
-					order->proposal);
-	json_decref(alternative);
-	json_decref(params);
 	if (failed)
 		return failed;
 	json_decref(*holder);

@@ -11,12 +11,10 @@
 struct attestation {
 	const struct secret_key *key; /* the voting key; borrowed */
 	struct hash genesis;
-	uint32_t proposal;		 /* 0: for the newest reading */
-	struct evm_address address;	 /* only with a grant */
-	const struct power_grant *grant; /* Borrowed; may be NULL. */
-	/* Sent instead if the validators refuse `grant`. Borrowed; may be NULL.
-	 */
-	const struct power_grant *alternative;
+	uint32_t proposal;	    /* 0: for the newest reading */
+	struct evm_address address; /* only with a grant */
+	/* Without its proof. Borrowed; NULL selects the key's stored grant. */
+	const struct power_grant *grant;
 };
 
 /* Get the network's token and genesis hash. Fails if it has no token. */

@@ -42,6 +42,9 @@ const tokenCard = () =>
 		),
 	);
 
+/** Validators cannot see that a stored approval is outdated, and a council seat needs no power. */
+const newOwnersNote = () => quiet(t("revoke.newOwners"), " ", link("/wallet/revoke", t("revoke.title")));
+
 async function powerPage() {
 	const entry = holder();
 	return [
@@ -115,6 +118,7 @@ async function profilePage({ args: [account] }) {
 			"div",
 			"card",
 			facts([t(address ? "wallet.address" : "key.public"), hex(address ?? member.account)]),
+			address && newOwnersNote(),
 		),
 		h("h2", "", t("member.ballots")),
 		await ballotHistory(member.account),

@@ -80,6 +80,7 @@ export async function walletPage(route) {
 	return [
 		heading,
 		h("p", "", t("revoke.how")),
+		quiet(t("revoke.newOwners")),
 		entry && action("revoke-key", t("revoke.device"), () => send(entry.grant, entry.key), "danger"),
 		card("revoke-wallet", t("revoke.wallet"), new WalletView(() => walletForms(revokeByWallet))),
 		card("revoke-safe", t("revoke.safe"), await safeSteps()),

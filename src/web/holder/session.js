@@ -42,7 +42,8 @@ export const holder = () => (hasGrant(session.entry) ? session.entry : undefined
 
 export const holderKeys = async () => (await listKeys()).filter(hasGrant);
 
-/** A voting key from a key file has its grant only in the ledger. */
+/** A voting key from a key file has its grant only in the ledger. That suffices unless the
+ * address is a contract, whose owners must sign in again for the next reading. */
 async function adoptKeyFile() {
 	const { entry, me, replaced } = session;
 	const member = me ?? replaced;

@@ -1,16 +1,19 @@
 """The sites that grants name, and their revocation. Skipped without anvil."""
 
+import pathlib
 from typing import Any
 
 from lib.anvil import KEYS
 from lib.basics import wait_until
+from lib.chain_network import SharedClock
 from lib.context import Context
 from lib.holders import Holder
 from lib.network import refuses
 from lib.output import plain
 from lib.remote import Member
 from lib.safe import create_safe, execute_as_safe, sign_as_safe
-from lib.token_power import FAUCET, STEPPED, Token, Wallet, start_network, token_chain, word
+from lib.token_power import (FAUCET, STEPPED, Token, Wallet, next_reading, start_network,
+                             token_chain, word)
 
 ADA, BEN = Wallet("ada"), Wallet("ben")
 REFUSED, USAGE = 1, 3
@@ -32,6 +35,23 @@ def start(context: Context, chain: Any, *holders: Any, **options: Any) -> Any:
 def attest(node: Any, site: str | None) -> str:
     result = Holder(node, ADA, ADA.sign, str(site), site).attest(node.rpc, 0)
     return str(result["reason"] or result["state"])
+
+
+def hand_over(chain: Any, safe: str) -> None:
+    """Replace the Safe's owner by BEN."""
+    execute_as_safe(chain, safe, FAUCET, safe, chain.selector(
+        "swapOwner(address,address,address)") + word(1) + word(FAUCET) + word(BEN))
+    chain.finalise()
+
+
+def link_safe(node: Any, chain: Any, name: str, safe: str, secret: str) -> list[str]:
+    """Link a key with an owner's signature, and return the command."""
+    link = ["power", "link", name, "--address", safe]
+    request = node.cli(*link, expect=0).data
+    link += ["--issued", request["issued"], "--signature",
+             sign_as_safe(chain, safe, secret, request["text"])]
+    node.cli(*link, expect=0)
+    return link
 
 
 def test_grants_of_foreign_sites_are_refused(context: Context) -> None:
@@ -75,9 +95,7 @@ def test_grants_are_revoked(context: Context) -> None:
                 str(early.grant["issued_s"]), "--signature", early.grant["grant"]]
         node.cli(*link, expect=0)
         node.cli(*PROPOSE, "office", expect=0)
-        execute_as_safe(chain, safe, FAUCET, safe, chain.selector(
-            "swapOwner(address,address,address)") + word(1) + word(FAUCET) + word(BEN))
-        chain.finalise()
+        hand_over(chain, safe)
         revoke = ["power", "revoke", "--address", safe]
         request = node.cli(*revoke, expect=0).data
         revoke += ["--issued", request["issued"], "--signature"]
@@ -89,3 +107,39 @@ def test_grants_are_revoked(context: Context) -> None:
             net, *revoke, sign_as_safe(chain, safe, BEN.secret, request["text"]))
         refuses(node.cli, [([*PROPOSE, "office"], REFUSED, "was revoked"),
                            (link, REFUSED, "newer grant")])
+
+
+def test_a_replaced_owner_gets_no_power(context: Context) -> None:
+    """One Safe changes its owner, another loses its stored grant, and a third is unchanged. ADA
+    delegates her address to a contract by EIP-7702."""
+    clock = SharedClock(context)
+    with token_chain(context) as chain:
+        sold, moved, kept = (create_safe(chain, FAUCET, signs=True) for _ in range(3))
+        net = start(context, chain, ADA, sold, moved, kept, validators=2, clock=clock)
+        node = net.nodes[0]
+        relink = link_safe(node, chain, "moved", moved, KEYS[0])
+        (stored,) = pathlib.Path(net.keys).glob("*.grant")
+        stored.unlink()
+        link_safe(node, chain, "former", sold, KEYS[0])
+        link = link_safe(node, chain, "kept", kept, KEYS[0])
+        # Nobody verifies this signature, because the power is attested already.
+        node.cli(*link[:-1], "0x1234", expect=0)
+        node.cli("power", "link", "ada", "--evm", ADA.save(net), expect=0)
+        chain.rpc("anvil_setCode", ADA.address, "0xef0100" + kept[2:])
+        hand_over(chain, sold)
+
+        next_reading(net, chain)
+        number = net.propose("kept")
+        net.wait_state(number, "voting")
+        vote = ["vote", str(number), "for", "--as"]
+        refuses(node.cli, [([*vote, "former"], REFUSED, "owners may have changed"),
+                           ([*vote, "moved"], REFUSED, "lacks the current grant")])
+        assert node.rpc("power.holder", address=sold)["power"] is None
+        hint = node.cli(*vote, "moved", expect=REFUSED).data["error"]["hint"]
+        assert f"--issued {relink[-3]} and the earlier --signature" in hint
+        node.cli(*relink, expect=0)
+        link_safe(node, chain, "present", sold, BEN.secret)
+        for name in ("ada", "kept", "moved", "present"):
+            node.cli(*vote, name, expect=0)
+        tally = node.rpc("tally.get", proposal=number)
+        assert int(tally["choices"]["for"]["weight"]) == 4000 * 10 ** 6

@@ -617,7 +617,89 @@ static void a_contract_wallet_decides_about_its_grant(void **state)
 	assert_int_equal(chain.wallet_calls, 0);
 }
 
+/* Link a contract wallet, and prepare its request in the next reading. */
+static void renew_wallet(struct client *v)
+{
+	network_start();
+	sign_up(v, 0, 50000, 0);
+	v->request.entry.grant.signature.size = 0;
+	chain.wallet = v->request.entry.address;
+	memset(chain.accepts, true, sizeof(chain.accepts));
+	expect_power(OBSERVER, v, 50000, 3);
+
+	const struct power_grant grant = v->request.entry.grant;
+
+	net.now_ms += MS_DAY;
+	network_run(10 * MS_SECOND);
+	sign_up(v, 0, 50000, 0);
+	assert_int_equal(v->request.reading, 1);
+	v->request.entry.grant = grant;
+}
+
+static void a_contract_wallet_accepts_its_grant_in_each_reading(void **state)
+{
+	uint8_t data[POWER_ENTRY_BYTES_MAX];
+	struct client v;
+	struct writer w;
+
+	(void)state;
+	renew_wallet(&v);
+	memset(chain.accepts, false, sizeof(chain.accepts));
+	expect_failure(pursue(OBSERVER, &v, 5), POWER_REFUSED, ERR_BAD_GRANT);
+	memset(chain.accepts, true, sizeof(chain.accepts));
+
+	struct client bare = v;
+
+	bare.request.entry = (struct power_entry){.address = chain.wallet};
+	expect_failure(pursue(OBSERVER, &bare, 5), POWER_REFUSED,
+		       ERR_BAD_GRANT);
+
+	/* A sponsor omits the grant. */
+	bare.request.entry.power = 50000 * TOKEN;
+	writer_init(&w, data, sizeof(data));
+	power_entry_write(&w, &bare.request.entry);
+	assert_int_equal(
+		network_apply(&net.nodes[0].key, net.nodes[0].nonce++,
+			      (struct payload){
+				      .kind = PAYLOAD_POWER_PAGE,
+				      .power_page = {.kind = PAGE_ENTRIES,
+						     .reading = 1,
+						     .data = {data, w.size}}}),
+		ERR_OK);
+	network_run(10 * MS_SECOND);
+	assert_int_equal(governance_reading(gov(), 1)->holders, 0);
+	for (unsigned i = 0; i < VALIDATORS; i++) {
+		assert_int_equal(net.nodes[i].bridge->power->disputes, 0);
+		assert_int_equal(net.nodes[i].bridge->power->calls.withheld_ms,
+				 0);
+	}
+	expect_power(OBSERVER, &v, 50000, 5);
+}
+
 /* --- Outages --- */
+
+static void an_unread_wallet_is_an_outage(void **state)
+{
+	struct client v;
+
+	(void)state;
+	net.world->genesis.governance.value[PARAM_POWER_OUTAGE_MS] =
+		300 * MS_SECOND;
+	renew_wallet(&v);
+	assert_int_equal(network_apply(&v.request.key, 0, submit()), ERR_OK);
+	network_run(6 * MS_SECOND);
+
+	const uint64_t end_ms = governance_proposal(gov(), 1)->voting_end_ms;
+
+	network_run(end_ms - 5 * MS_SECOND - net.now_ms);
+	chain.refuses_code = true;
+	expect_failure(pursue(OBSERVER, &v, 3), POWER_UNAVAILABLE,
+		       ERR_CHAIN_UNREACHABLE);
+	chain.refuses_code = false;
+	network_run(60 * MS_SECOND);
+	assert_true(governance_proposal(gov(), 1)->voting_end_ms > net.now_ms);
+	expect_power(OBSERVER, &v, 50000, 5);
+}
 
 static void an_outage_uses_no_voting_time(void **state)
 {
@@ -1166,6 +1248,8 @@ int main(void)
 		TEST(a_reorganised_reading_gives_no_power),
 		TEST(a_restarted_validator_confirms_open_pages),
 		TEST(a_contract_wallet_decides_about_its_grant),
+		TEST(a_contract_wallet_accepts_its_grant_in_each_reading),
+		TEST(an_unread_wallet_is_an_outage),
 		TEST(an_outage_uses_no_voting_time),
 		TEST(a_failed_request_extends_the_vote),
 		TEST(a_request_during_a_pause_extends_the_vote),

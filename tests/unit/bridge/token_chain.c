@@ -159,6 +159,15 @@ static json_t *verdict(unsigned endpoint, const json_t *call)
 	return chain.accepts[endpoint] ? json_data(magic.b, HASH_BYTES) : NULL;
 }
 
+static json_t *code_at(const json_t *account)
+{
+	struct evm_address address;
+
+	assert_true(json_read_data(address.b, sizeof(address.b), account));
+	return json_string(evm_address_equal(&address, &chain.wallet) ? "0x6080"
+								      : "0x");
+}
+
 static json_t *call_result(unsigned endpoint, const json_t *call)
 {
 	json_t *result = NULL;
@@ -242,6 +251,8 @@ static json_t *response_to(unsigned endpoint, const json_t *request)
 					       : MOCK_CHAIN_ID);
 	} else if (strcmp(method, "eth_getBlockByNumber") == 0) {
 		result = header(endpoint, json_array_get(params, 0));
+	} else if (strcmp(method, "eth_getCode") == 0 && !chain.refuses_code) {
+		result = code_at(json_array_get(params, 0));
 	} else if (strcmp(method, "eth_call") != 0) {
 		return error_to(request, -32601, "method not found");
 	} else if (is_screen && chain.refuses_screens) {

@@ -49,7 +49,7 @@ struct token_chain {
 	struct evm_address wallet;
 	bool accepts[MOCK_ENDPOINTS];
 	unsigned wallet_calls;
-	bool refuses_screens;
+	bool refuses_code, refuses_screens;
 	unsigned screens; /* calls without a recipient, also refused ones */
 };
 

@@ -56,6 +56,7 @@ const phrases = {
 	"holder.revoked": "Die Erlaubnis, für {address} abzustimmen, wurde widerrufen.",
 	"revoke.title": "Erlaubnis widerrufen",
 	"revoke.how": "Nach dem Widerruf kann kein Gerät für die Adresse abstimmen. Er kostet kein Gas. Abgegebene Stimmen bleiben; melden Sie sich erneut an, um sie zu ändern.",
+	"revoke.newOwners": "Hat ein Safe neue Eigentümer, erhält das Gerät eines früheren Eigentümers bei späteren Ablesungen des Tokens kein Stimmgewicht. Widerrufen Sie seine Erlaubnis, wenn sie auch für offene Abstimmungen enden soll, wenn der Safe sie auf seiner Chain bestätigt hat oder wenn er einen Sitz im Rat hat.",
 	"revoke.device": "Erlaubnis dieses Geräts widerrufen",
 	"revoke.wallet": "Mit Ihrer Wallet widerrufen",
 	"revoke.safe": "Für einen Safe widerrufen",

@@ -55,6 +55,7 @@ export default {
 	"holder.revoked": "The permission to vote for {address} was revoked.",
 	"revoke.title": "Revoke a permission",
 	"revoke.how": "After a revocation, no device can vote for the address. It costs no gas. Ballots remain; to change them, sign in again.",
+	"revoke.newOwners": "If a Safe has new owners, a former owner’s device gets no voting power in later readings of the token. Revoke its permission if it must stop in open votes too, if the Safe approved it on its chain, or if the Safe has a council seat.",
 	"revoke.device": "Revoke this device’s permission",
 	"revoke.wallet": "Revoke with your wallet",
 	"revoke.safe": "Revoke for a Safe",

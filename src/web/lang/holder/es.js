@@ -56,6 +56,7 @@ const phrases = {
 	"holder.revoked": "Se revocó el permiso para votar por {address}.",
 	"revoke.title": "Revocar un permiso",
 	"revoke.how": "Tras la revocación, ningún dispositivo puede votar por la dirección. No cuesta gas. Los votos emitidos se mantienen; para cambiarlos, vuelva a entrar.",
+	"revoke.newOwners": "Si una Safe tiene nuevos propietarios, el dispositivo de un antiguo propietario no obtiene poder de voto en lecturas posteriores del token. Revoque su permiso si debe terminar también en las votaciones abiertas, si la Safe lo aprobó en su cadena o si la Safe tiene un puesto en el consejo.",
 	"revoke.device": "Revocar el permiso de este dispositivo",
 	"revoke.wallet": "Revocar con su cartera",
 	"revoke.safe": "Revocar para una Safe",

@@ -56,6 +56,7 @@ const phrases = {
 	"holder.revoked": "L’autorisation de voter pour {address} a été révoquée.",
 	"revoke.title": "Révoquer une autorisation",
 	"revoke.how": "Après la révocation, aucun appareil ne peut voter pour l’adresse. Elle ne coûte pas de gaz. Les votes exprimés restent. Pour les modifier, reconnectez-vous.",
+	"revoke.newOwners": "Si un Safe change de propriétaires, l’appareil d’un ancien propriétaire n’obtient aucun poids de vote aux relevés suivants du jeton. Révoquez son autorisation si elle doit aussi cesser pour les votes ouverts, si le Safe l’a approuvée sur sa chaîne ou s’il siège au conseil.",
 	"revoke.device": "Révoquer l’autorisation de cet appareil",
 	"revoke.wallet": "Révoquer avec votre portefeuille",
 	"revoke.safe": "Révoquer pour un Safe",
