@@ -11,6 +11,7 @@ from lib.app import DAY_S, PARAMS, WARNING, App, run
 from lib.assertions import expect
 from lib.brevity import check_ballot
 from lib.browser_wallet import BrowserWallet
+from lib.chain_network import SharedClock
 from lib.clock import Clock
 from lib.context import SOURCE, Context
 from lib.decisions import FRIEND
@@ -19,8 +20,8 @@ from lib.network import wait_until
 from lib.quiet import TIMERS, expect_quiet
 from lib.rpcproxy import RpcProxy
 from lib.safe import create_safe, execute_as_safe
-from lib.token_power import (FAUCET, Token, Wallet, attach_safe, start_network, token_chain,
-                             wait_reading, word)
+from lib.token_power import (FAUCET, STEPPED, Token, Wallet, attach_safe, next_reading,
+                             start_network, token_chain, wait_reading, word)
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1200)]
 
@@ -460,3 +461,38 @@ def test_pages_token_revocation(context: Context) -> None:
             assert node.rpc("power.holder", address=safe)["revoked"]
             app.go("/power")
             app.says("was revoked")
+
+
+def test_pages_safe_with_new_owners(context: Context) -> None:
+    """The browser presents a Safe's grant in each reading, until the Safe refuses it."""
+    clock = SharedClock(context)
+    with token_chain(context) as chain:
+        safe = chain.cast("to-check-sum-address", create_safe(chain, FAUCET, signs=True))
+        token = Token(chain)
+        token.fund(safe, 1000)
+        chain.finalise()
+        chain.finalise()
+        net = start_network(context, token, clock=clock, params=STEPPED)
+        wait_until("the token is read", 60, lambda: net.nodes[0].rpc("power.get")["reading"])
+        with App(context, net) as app, BrowserWallet(app, chain) as wallet:
+            app.go("/")
+            wallet.select_account(KEYS[0])
+            app.go("/wallet")
+            app.press(CONNECT)
+            app.enter("Address of the Safe", safe)
+            app.press("Prepare the message")
+            app.press("Sign as an owner")
+            app.says("The owners have signed")
+            for _ in range(2):
+                app.open(app.url)
+                app.go("/power")
+                app.says("votes with 1,000 ")
+                app.go(f"/member/{key_of(safe)}")
+                app.says("council seat", "Revoke a permission")
+                next_reading(net, chain)
+            execute_as_safe(chain, safe, FAUCET, safe, chain.selector(
+                "swapOwner(address,address,address)") + word(1) + word(FAUCET) + word(BEN))
+            next_reading(net, chain)
+            app.open(app.url)
+            app.go("/power")
+            app.says("do not accept your wallet’s signature", "Sign in again")
