@@ -35,6 +35,7 @@ libcli_a_SOURCES = \
 	src/cli/power/token_probe.c src/cli/power/token_probe.h \
 	src/cli/power/verify.c \
 	src/cli/signing/attestation.c src/cli/signing/attestation.h \
+	src/cli/signing/grant_file.c src/cli/signing/grant_file.h \
 	src/cli/testnet/demo_token.c src/cli/testnet/demo_token.h \
 	src/cli/core/advice.c \
 	src/cli/core/advice.h \
@@ -53,6 +54,7 @@ libcli_a_SOURCES = \
 	src/cli/core/input.c src/cli/core/input.h \
 	src/cli/core/names.c src/cli/core/names.h \
 	src/cli/core/network_rules.c src/cli/core/network_rules.h \
+	src/cli/core/journal_path.c src/cli/core/journal_path.h \
 	src/cli/core/local_node.c src/cli/core/local_node.h \
 	src/cli/core/interrupt.c src/cli/core/interrupt.h \
 	src/cli/core/node.c \
@@ -275,7 +277,11 @@ libcli_a_SOURCES = \
 	src/cli/signing/requirements.c src/cli/signing/requirements.h \
 	src/cli/signing/option_trial.c src/cli/signing/option_trial.h \
 	src/cli/signing/payment_columns.c src/cli/signing/payment_columns.h \
+	src/cli/signing/losses.c src/cli/signing/losses.h \
+	src/cli/signing/stranded.c src/cli/signing/stranded.h \
 	src/cli/signing/repeats.c src/cli/signing/repeats.h \
+	src/cli/signing/request_journal.c src/cli/signing/request_journal.h \
+	src/cli/signing/resend.c src/cli/signing/resend.h \
 	src/cli/signing/recipients.c src/cli/signing/recipients.h \
 	src/cli/signing/resolve_node.c src/cli/signing/resolve_node.h \
 	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \
