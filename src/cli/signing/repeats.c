@@ -119,8 +119,11 @@ static int search(struct check *c, json_t *params, uint32_t item)
 	struct admin_error error;
 	size_t i, k;
 
+	/* The ledger refuses to publish an unknown draft. */
 	if (cli_ask(c->cli, "proposal.preview", params, &preview, &error))
-		return c->is_emergency ? CLI_EXIT_OK : cli_fail(c->cli, &error);
+		return c->is_emergency || error.code == ERR_UNKNOWN_PROPOSAL
+			       ? CLI_EXIT_OK
+			       : cli_fail(c->cli, &error);
 	json_array_foreach (json_object_get(preview, "repeats"), i, row) {
 		const uint64_t option = json_get_number(row, "option");
 
