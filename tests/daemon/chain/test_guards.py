@@ -487,7 +487,7 @@ def test_guards_policy_doctor_and_deposits(context):
     def warning(account):
         return node.cli(*deposit[:2], account, *deposit[3:], "--dry-run",
                         expect=0).data.get("warning", "")
-    refuses(node.cli, [([*deposit[:2], "none", *deposit[3:]], 1, "stake is only 0 tokens")])
+    refuses(node.cli, [([*deposit[:2], "none", *deposit[3:]], 1, "5 tokens would be lost")])
     expect_in("no account has this key", warning(node.cli(
         "key", "new", "stranger", expect=0).data["public_key"]))
     expect("the warning for an account", warning(node.node_id), "")

@@ -247,8 +247,7 @@ def test_mainchain_stake(context):
     with EndPoint(main.url) as proxy:
         # What is sent gets there, but no answer comes back.
         proxy.after = lambda question: b"eth_sendRawTransaction" in question
-        # The interrupted deposit is resumed, so it needs no --accept-loss.
-        node.cli(*stalled[:-2], "--endpoint", f"http://{proxy.place}", expect=0)
+        node.cli(*stalled, "--endpoint", f"http://{proxy.place}", expect=0)
     expect("vault", main.call(main.vault, "total()(uint64)"),
            before + 1244500000)
     wallet = node.cli("key", "new", "wallet", "--evm", expect=0).data

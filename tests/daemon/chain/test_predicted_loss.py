@@ -89,7 +89,15 @@ def test_burns_and_excess_backing(context: Context) -> None:
     backing = ("stake", "deposit", "none", str(unbacked + 5), "--from", "faucet")
     assert limits(refusal(node, *backing))[1] == "5tokens"
     assert chain.tokens(chain.vault) == before
-    node.cli(*backing, "--accept-loss", "5tokens", expect=0)
+
+    # The repetition of an interrupted deposit resumes it, so it predicts no further loss.
+    chain.rpc("evm_setIntervalMining", 0)
+    for _stage in "approval", "payment":
+        node.cli(*backing, "--accept-loss", "5tokens", "--timeout", "1", expect=7)
+        chain.rpc("evm_mine")
+    chain.rpc("evm_setIntervalMining", 1)
+    node.cli(*backing, expect=0)
+    assert chain.tokens(chain.vault) == before + (unbacked + 5) * COIN
     assert limits(refusal(node, *backing))[1] == f"{unbacked + 5}tokens"
 
 
