@@ -67,6 +67,7 @@ WEB_FILES = \
 	src/web/lib/transport.js \
 	src/web/lib/units.js \
 	src/web/lib/unsent.js \
+	src/web/lib/vetoes.js \
 	src/web/lib/visit.js \
 	src/web/lib/voting.js \
 	src/web/lib/wallets.js \
@@ -263,6 +264,7 @@ WEB_FILES = \
 	src/web/parts/summary.js \
 	src/web/parts/tally.js \
 	src/web/parts/upgrade.js \
+	src/web/parts/veto-period.js \
 	src/web/parts/vote-minutes.js \
 	src/web/parts/vote-search.js \
 	src/web/parts/wallet-basics.js \

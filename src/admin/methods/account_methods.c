@@ -61,10 +61,11 @@ json_t *lots_value(const struct governance *g, uint32_t account)
 }
 
 /* Its stake on the way to the main chain, newest first. */
-static json_t *withdrawals_value(const struct governance *g, uint32_t account)
+static void put_withdrawals(json_t *o, const struct governance *g,
+			    uint32_t account)
 {
 	const uint32_t last = governance_withdrawal_count(g);
-	json_t *list = json_array();
+	json_t *list = json_array(), *ended = json_array();
 
 	for (uint32_t i = 0; i < last && i < WITHDRAWALS_LOOK &&
 			     json_array_size(list) < WITHDRAWAL_ROWS;
@@ -73,9 +74,14 @@ static json_t *withdrawals_value(const struct governance *g, uint32_t account)
 			governance_withdrawal(g, last - i);
 		json_t *row;
 
-		if (w->account != account || w->state == WITHDRAWAL_RELEASED ||
-		    w->state == WITHDRAWAL_RETURNED)
+		if (w->account != account)
 			continue;
+		if (w->state == WITHDRAWAL_RELEASED ||
+		    w->state == WITHDRAWAL_RETURNED) {
+			if (json_array_size(ended) < WITHDRAWAL_ROWS)
+				json_push(ended, json_count(w->number));
+			continue;
+		}
 		row = json_object();
 		json_put(row, "number", json_count(w->number));
 		json_put(row, "to", json_address(&w->to));
@@ -85,7 +91,11 @@ static json_t *withdrawals_value(const struct governance *g, uint32_t account)
 			 json_word(withdrawal_state_name(w->state)));
 		json_push(list, row);
 	}
-	return list;
+	json_put(o, "withdrawals", list);
+	if (json_array_size(ended) > 0)
+		json_put(o, "ended_withdrawals", ended);
+	else
+		json_decref(ended);
 }
 
 /* What the next turn of the epoch leaves. */
@@ -148,7 +158,7 @@ enum err rpc_VOTER_GET_handler(struct rpc_call *call)
 		 json_boolean(governance_counts_heads(g)));
 	json_put(o, "stake_locked", json_u64(a->locked));
 	json_put(o, "lots", lots_value(g, account));
-	json_put(o, "withdrawals", withdrawals_value(g, account));
+	put_withdrawals(o, g, account);
 	json_put(o, "eth_address", linked_value(g, &key));
 	json_put_flag(o, "wallet_recovery",
 		      governance_wallet_may_recover(g, account));

@@ -52,6 +52,9 @@ static const struct rpc_field VOTER_GET_RESULT[] = {
 	 "Time at which the stake leaves the network"},
 	{"withdrawals[].state", "withdrawal_state", UNIT_NONE,
 	 "State of the withdrawal: waiting or leaving"},
+	{"ended_withdrawals[]", "number or absent", UNIT_ID,
+	 "Numbers of the account's latest paid or returned withdrawals, newest "
+	 "first; absent if the network's recent withdrawals include none"},
 	{"quadratic", "decimal", UNIT_WEIGHT,
 	 "Voting power of the mature stake under the quadratic mechanism"},
 	{"reputation", "decimal", UNIT_POINTS, "Reputation, in milli-points"},

@@ -14,7 +14,7 @@ import { simulation } from "./simulation.js";
 
 export { lossConfirmation } from "./losses.js";
 export { repeatNotices } from "./repeats.js";
-export { waitingNotice } from "./simulation.js";
+export { cancellationNotice, waitingNotice } from "./simulation.js";
 
 /** @import { Action, Chain, Effect } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
@@ -59,8 +59,8 @@ export async function optionPayments(actions, chains) {
 }
 
 /** @param {Action[]} all @param {Record<string, unknown>} subject identifies the actions in RPC calls
- * @param {{effects?: Effect[], repeats?: Repeat[], chains: Chain[], ahead: boolean, isShort: boolean}} known */
-export async function chainEffects(all, subject, { effects, repeats, chains, ahead, isShort }) {
+ * @param {{effects?: Effect[], repeats?: Repeat[], chains: Chain[], ahead: boolean, isShort: boolean, isQueued: boolean}} known */
+export async function chainEffects(all, subject, { effects, repeats, chains, ahead, isShort, isQueued }) {
 	const actions = all.filter(isOnChain);
 	const chain = `${actions[0].chain}`;
 	const run = ahead ? ask("action.simulate", subject).catch(() => null) : undefined;
@@ -73,6 +73,6 @@ export async function chainEffects(all, subject, { effects, repeats, chains, ahe
 	const described = new Map(isShort ? shortGroups(calls, batch) : fullGroups(batch));
 	for (const call of calls) if (!described.has(call.action)) described.set(call.action, call.describe(isShort));
 	for (const each of actions) if (!described.has(each)) described.set(each, describePayment(each, batch, isShort));
-	const simulated = ahead && simulation(batch, isShort);
+	const simulated = ahead && simulation(batch, isShort, isQueued);
 	return { described, simulated: ahead && repeats ? h("div", "stack", repeatNotices(repeats), simulated) : simulated };
 }

@@ -60,7 +60,9 @@ export function importedFile({ name, actions }, { chains }) {
 
 /** @param {File} file @param {Chain[]} chains */
 async function readFile(file, chains) {
-	if (!/\.[ct]sv$/i.test(file.name))
+	if (/\.(xlsx?|ods|numbers)$/i.test(file.name)) throw new Mistake("refused.workbook");
+	const isText = /\.txt$/i.test(file.name) && !/^\s*\{/.test(await file.slice(0, FILE_BYTES).text());
+	if (!isText && !/\.[ct]sv$/i.test(file.name))
 		return importSafeBatch(session.client, new Uint8Array(await file.slice(0, FILE_BYTES + 1).arrayBuffer())).catch(translate);
 	const { importPayments } = await import("./list-import.js").catch(failedImport);
 	return importPayments(file, {

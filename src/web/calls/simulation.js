@@ -11,6 +11,7 @@ import { amountOf, claimedAsset, isSameAddress, isUnverified, series } from "./a
 
 /** @import { Change } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
+/** @import { Phrase } from "../lib/words.js" */
 /** @import { Batch, Run } from "./amounts.js" */
 
 /** @typedef {{cause: string, reason: string, next_ms: string | null, last_ms: string | null,
@@ -70,9 +71,28 @@ function balances({ ok, traced, treasury }, batch, isShort) {
 
 const SHORTFALL = /^(?:ERC20)?InsufficientBalance\((?:0x\w+, )?(\d+), (\d+)\)/;
 
+/** The errors of ERC-6093 for a failed transfer of an NFT. The node reports them in hexadecimal.
+ * @type {[string, Phrase][]} */
+const NFT_ERRORS = [
+	["ERC721NonexistentToken(uint256)", "trial.nftUnknown"],
+	["ERC721IncorrectOwner(address,uint256,address)", "trial.nftForeign"],
+	["ERC721InsufficientApproval(address,uint256)", "trial.nftForeign"],
+	["ERC721InvalidReceiver(address)", "trial.nftRefused"],
+];
+
+/** Explains a reason that is not written for people. @param {string} reason */
+function explanation(reason) {
+	const target = /^CodeChanged\((0x[\da-f]{40})\)/i.exec(reason)?.[1];
+	if (target) return rich("trial.noCode", { address: address(target) });
+	const selector = /^0x([\da-f]{8})/i.exec(reason)?.[1];
+	return selector && t(NFT_ERRORS.find(([signature]) => argumentsOf(selector, signature))?.[1] ?? "trial.undecoded");
+}
+
 /** A lack of funds is the most common failure. Its amounts have a unit only if all actions pay one asset.
  * @param {string} reason @param {Batch} batch */
 function failure(reason, batch) {
+	const explained = explanation(reason);
+	if (explained) return [h("p", "", explained), fold(t("details"), h("code", "", said(reason)))];
 	const [, has, needs] = SHORTFALL.exec(reason) ?? [];
 	const token = batch.actions[0].token;
 	if (!has || !batch.actions.every((each) => each.kind === "transfer" && each.token === token))
@@ -99,17 +119,35 @@ function waitingLines({ cause, reason, next_ms, last_ms, set_aside, stop_request
 export const waitingNotice = ({ waiting }) =>
 	notice("warn", waiting && h("p", "", waitingLines(waiting).filter(Boolean).join(" ")), h("p", "", t("waiting.warning")));
 
+/** The beginnings of the node's causes (`cause_text` in chain_methods.c). @type {[string, Phrase][]} */
+const CANCELLATIONS = [
+	["the guards stopped it", "cancelled.guards"],
+	["it was not executed before its deadline", "cancelled.deadline"],
+	["the validators cancelled it", "cancelled.validators"],
+];
+
+/** Advises a new proposal only where the node does, because the decision may otherwise have been executed.
+ * @param {{cause?: string}} execution a cancelled chain batch */
+export function cancellationNotice({ cause = "" }) {
+	const phrase = CANCELLATIONS.find(([start]) => cause.startsWith(start))?.[1];
+	return notice(
+		"warn",
+		h("p", "", t(phrase ?? "outcome.cancelled"), cause.endsWith("propose its actions again") && ` ${t("cancelled.again")}`),
+		cause && !phrase && h("p", { lang: "en" }, said(cause)),
+	);
+}
+
 /** The gateway executes a call that returns false, unless the action requires
  * true. That is never presented as a success.
- * @param {Run} run @param {Batch} batch @param {boolean} isShort */
-function verdict(run, batch, isShort) {
+ * @param {Run} run @param {Batch} batch @param {boolean} omitsSuccess */
+function verdict(run, batch, omitsSuccess) {
 	if (!run.ok) return notice("bad", t("trial.fails"), failure(run.reason, batch));
 	if (run.calls.some((each) => each.ok === false))
 		return notice("bad", t("trial.false"));
 	if (run.frozen) return notice("bad", t("trial.frozen"));
 	if (run.calls.some((each) => each.returned === 0))
 		return notice("warn", t("trial.zero"));
-	return !isShort && quiet(t("trial.ok"), " ", run.held && t("trial.held"));
+	return !omitsSuccess && quiet(t("trial.ok"), " ", run.held && t("trial.held"));
 }
 
 /** Notes for which an action needs its simulation.
@@ -140,12 +178,13 @@ function otherChanges({ changes, treasury }, batch) {
 	return rows.length > 2 ? fold(t("trial.others"), rows) : rows;
 }
 
-/** @param {Batch} batch @param {boolean} isShort */
-export function simulation(batch, isShort) {
+/** A queued proposal has the state of its execution, which a cached simulation could contradict.
+ * @param {Batch} batch @param {boolean} isShort @param {boolean} isQueued */
+export function simulation(batch, isShort, isQueued) {
 	const place = h("div", "stack", !isShort && quiet(t("form.working")));
 	batch.run?.then((run) => {
 		if (!run) return fill(place, quiet(t("trial.none")));
-		const notes = [verdict(run, batch, isShort), ...callNotes(run, batch), ...balances(run, batch, isShort)];
+		const notes = [verdict(run, batch, isShort || isQueued), ...callNotes(run, batch), ...balances(run, batch, isShort)];
 		return isShort ? fill(place, [...concise(notes).children]) : fill(place, notes, otherChanges(run, batch));
 	});
 	return place;

@@ -84,11 +84,12 @@ const control = ({ choices }) =>
 function stakes({ overview }, method, params) {
 	const key = method === "node.stop" ? overview?.node_id : params.node_id;
 	const margin = overview?.lines.find(({ topic }) => topic === "margin");
-	return (
-		ACTIONS[method].grave &&
-		overview?.validators.some(({ node_id }) => node_id === key) &&
-		notice("warn", `This is a validator. ${margin?.question} ${margin?.answer}.`)
-	);
+	const validator = overview?.validators.find(({ node_id }) => node_id === key);
+	if (!ACTIONS[method].grave || !validator) return null;
+	if (margin?.answer !== "None" || validator.presence !== "online")
+		return notice("warn", `This is a validator. ${margin?.question} ${margin?.answer}.`);
+	const step = method === "node.stop" ? "Stopping" : "Banning";
+	return notice("bad", `This is a validator, and no more can fail. ${step} it can halt the network, and with it all voting.`);
 }
 
 /** @param {Watched} node @param {string} method

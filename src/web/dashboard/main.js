@@ -3,7 +3,7 @@
 import { byId, focusOn, h, withoutOverrides } from "../lib/dom.js";
 import { badge, notice, quiet, said } from "../parts/basics.js";
 import { confirmAction } from "./actions.js";
-import { ROOT, follow, messageOf, nodes, overviewOf, source, takeKey } from "./nodes.js";
+import { ROOT, absentNames, follow, messageOf, nodes, overviewOf, source, takeKey } from "./nodes.js";
 import { fiveLines, nodeRows } from "./overview.js";
 import { forgetPanels, showPanels } from "./panels.js";
 import { patch } from "./patch.js";
@@ -39,6 +39,27 @@ const troubles = (node) =>
 				.filter(({ level }) => level === "critical" || level === "warning")
 				.map(({ question, answer }) => `${question} ${answer}`);
 
+/** The warnings of a node that responds, without the details in which nodes differ. @param {Watched} node */
+function findings(node) {
+	const { lines = [], alerts = [] } = overviewOf(node) ?? {};
+	const isBad = (/** @type {string} */ level) => level === "critical" || level === "warning";
+	const names = alerts.filter((alert) => isBad(alert?.severity)).map(({ name }) => name);
+	return lines.filter(({ level }) => isBad(level)).flatMap(({ topic }) => (topic === "attention" && names.length ? names : topic));
+}
+
+/** Every node reports an offline validator, so a finding of all nodes counts for none of them. */
+function fleetBadges() {
+	const silent = nodes.filter((node) => node.problem).length;
+	const found = nodes.filter(overviewOf).map(findings);
+	const isShared = (/** @type {string} */ name) => found.length > 1 && found.every((each) => each.includes(name));
+	const troubled = found.filter((each) => !each.every(isShared)).length;
+	return [
+		silent > 0 && badge("bad", `${silent} not responding`),
+		troubled > 0 && badge("bad", `${troubled} with problems`),
+		found.flat().some(isShared) && badge("warn", "network-wide warning"),
+	];
+}
+
 function header() {
 	const { at, node, view } = place();
 	const links = node
@@ -50,7 +71,6 @@ function header() {
 				),
 			)
 		: [];
-	const troubled = nodes.filter((each) => troubles(each).length).length;
 	return h(
 		"div",
 		"",
@@ -62,7 +82,7 @@ function header() {
 				{ id: "brand", href: "#/" },
 				h("img", { src: `${ROOT}/icon.svg`, alt: "", width: 26, height: 26 }),
 				h("span", "", nodes.length > 1 ? `All ${nodes.length} nodes` : "Dashboard"),
-				nodes.length > 1 && troubled > 0 && badge("bad", `${troubled} with problems`),
+				nodes.length > 1 && fleetBadges(),
 			),
 			node && h("nav", { "aria-label": "Views" }, links),
 		),
@@ -98,7 +118,7 @@ function nodePage(node, view) {
 		heading,
 		o.access === "public" && h("p", "quiet scope", PUBLIC),
 		view === "overview"
-			? fiveLines(o)
+			? fiveLines(o, absentNames(node, o, changed))
 			: h("div", "stack", showPanels(VIEWS.get(view) ?? [], node, o, changed)),
 	];
 }

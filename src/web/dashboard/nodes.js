@@ -17,7 +17,7 @@ import { backoffMs, pause, persist, refusalOf } from "../protocol/http.js";
  *	votes: Vote[], roots: {height: string, state_root: string}[]}} Overview */
 /** @typedef {(method: string, params?: object) => Promise<any>} Ask */
 /** @typedef {{label: string, name: string, ask: Ask, overview: Overview | null,
- *	problem: string | null, heardAt: number}} Watched */
+ *	problem: string | null, heardAt: number, names?: Map<string, string | null>, namedAt?: number}} Watched */
 
 const EVERY_MS = 1000;
 const PATIENCE_MS = 5000;
@@ -26,6 +26,7 @@ const PATIENCE_MS = 5000;
 const CONSOLE_PATIENCE_MS = 35_000;
 const FRESH_MS = 8000;
 const RATE_LIMIT_PATIENCE_MS = 4000;
+const NAMES_MS = 30_000;
 const KEY = "dashboard-key";
 const OVERVIEW_BYTES = 64 << 10;
 /** Large enough for the overviews of 64 nodes. */
@@ -43,6 +44,20 @@ export const source = { isConsole: false, problem: "" };
  * @param {Watched} node */
 export const overviewOf = (node) =>
 	Math.abs(Date.now() - node.heardAt) < FRESH_MS ? node.overview : null;
+
+/** The validators' names, which an overview lacks. They are requested only while a validator is absent.
+ * @param {Watched} node @param {Overview} overview @param {() => void} changed */
+export function absentNames(node, { validators }, changed) {
+	const isAbsent = validators.some(({ presence }) => presence !== "online" && presence !== "unknown");
+	if (isAbsent && Date.now() - (node.namedAt ?? 0) > NAMES_MS) {
+		node.namedAt = Date.now();
+		node.ask("validator.list").then((list) => {
+			node.names = new Map(list.validators.map((/** @type {any} */ each) => [each.node_id, each.node_id_name]));
+			changed();
+		}).catch(() => null);
+	}
+	return node.names ?? new Map();
+}
 
 /** Parses a JSON response of limited size. Removes bidirectional overrides
  * from all strings, so that they cannot reorder the surrounding text.

@@ -95,8 +95,8 @@ const legend = (kind, word) => h("span", "", h("i", kind), word);
 
 /** The chart or list shown below the text of a status line.
  * @param {Overview} o
- * @param {string} topic @returns {Child} */
-function picture(o, topic) {
+ * @param {string} topic @param {Map<string, string | null>} names of the validators @returns {Child} */
+function picture(o, topic, names) {
 	if (topic === "margin" && o.validators[0]?.presence !== "unknown")
 		return h(
 			"ul",
@@ -106,6 +106,7 @@ function picture(o, topic) {
 					"li",
 					presence === "online" ? "online" : "",
 					presenceOf(presence),
+					presence !== "online" && names.get(node_id) && said(`${names.get(node_id)}`),
 					keyOf(node_id),
 					node_id === o.node_id && h("small", "", "this node"),
 				),
@@ -135,8 +136,8 @@ function picture(o, topic) {
 	);
 }
 
-/** @param {Overview} overview */
-export const fiveLines = (overview) =>
+/** @param {Overview} overview @param {Map<string, string | null>} names of the validators */
+export const fiveLines = (overview, names) =>
 	h(
 		"div",
 		"five",
@@ -150,7 +151,7 @@ export const fiveLines = (overview) =>
 					h("h2", "", question),
 					h("p", "answer", state(level, said(answer))),
 				),
-				h("div", "more", h("p", "", said(detail)), picture(overview, topic)),
+				h("div", "more", h("p", "", said(detail)), picture(overview, topic, names)),
 			),
 		),
 	);

@@ -1,6 +1,6 @@
 // The fields of a budget vote: the currency, the budget, and projects with cost and payee.
 import { chainTitle } from "../lib/chain-name.js";
-import { decimal, parseDecimal } from "../lib/format.js";
+import { decimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { t } from "../lib/words.js";
 import { asset } from "../parts/assets.js";
@@ -48,9 +48,6 @@ function draftedAsset(draft) {
 
 /** @param {HTMLInputElement} control @param {number} decimals @param {bigint} most */
 function readMoney(control, decimals, most) {
-	const isTooFine =
-		parseDecimal(control.value, control.value.length) && !parseDecimal(control.value, decimals);
-	if (isTooFine) throw new Mistake("elect.decimals", { decimals }, control);
 	const amount = readAmount(control, decimals);
 	if (!amount || amount > most)
 		throw new Mistake("elect.amount", { most: decimal(most, decimals) }, control);

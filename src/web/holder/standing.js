@@ -54,7 +54,7 @@ async function withRequest(entry, vote) {
 	if (vote.state !== "voting") return { ...vote, obstacle: null };
 	const request = await powerRequest(entry, vote.proposal);
 	if (why === "power_unknown" && !lacksPower(request?.status))
-		return { ...vote, may_vote: true, obstacle: null };
+		return { ...vote, may_vote: true, obstacle: null, isPowerUnknown: request?.status?.state !== "attested" };
 	return { ...vote, obstacle: { why: "no_power", until_ms: null, stake: null } };
 }
 

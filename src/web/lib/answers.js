@@ -9,7 +9,7 @@
 /** Present only for an election.
  * @typedef {{options: number, seats?: number, winners?: number[] | null, labels?: string[],
  *	too_few_elected?: boolean, partly_paid?: boolean, needs_majority?: boolean,
- *	replaces?: number, run_off_of?: number, continued_in?: number, qualified_options?: number}} Summary */
+ *	handover_ms?: string, replaces?: number, run_off_of?: number, continued_in?: number, qualified_options?: number}} Summary */
 /** @typedef {{proposal: number, id: string, type: string, state: string,
  *	reason: string, title: string, proposer: string, proposer_name: Maybe,
  *	voting_start_ms: Maybe, voting_end_ms: Maybe, execute_after_ms: Maybe,
@@ -17,7 +17,7 @@
  *	action_count?: number, turnout_ppm: number | null, tally?: Tally, election?: Summary,
  *	meeting?: number, awaits_chair?: boolean, awaits_key?: boolean, from_floor?: boolean,
  *	closing?: boolean, advisory?: boolean, withdrawn?: boolean, amended_in?: number, amends?: number, privacy?: string,
- *	review?: import("../protocol/review.js").Review}} Row */
+ *	review?: import("../protocol/review.js").Review, vetoed?: boolean}} Row */
 /** @import { Conveners, Forecast, Meeting, Terms } from "../protocol/meetings.js" */
 /** @typedef {Meeting & Conveners & {agenda: Row[], may_demand?: boolean,
  *	terms?: (Terms & {proposal: number})[],
@@ -63,7 +63,7 @@
  *	candidacy?: {option: number, consent: "pending" | "accepted" | "declined"},
  *	own: {weight: string} | null, borrowed: {weight: string, counted: string} | null,
  *	ballot: Ballot & {changes: number, changes_left: number, height: string} | null,
- *	represented?: boolean, consents?: {option: number, consent: string}[],
+ *	represented?: boolean, isPowerUnknown?: boolean, consents?: {option: number, consent: string}[],
  *	lent: {to: string, to_name: Maybe, stake: string, carrier: Maybe,
  *	chain?: string[], chain_names?: Maybe[], stranded?: boolean,
  *	carrier_name: Maybe, choice: Maybe}[], proxy_ignored?: boolean}} Standing */
@@ -86,7 +86,7 @@
  *	wallet?: boolean, holds_seat?: boolean, appeal_until_ms?: string,
  *	departure?: boolean, general_appeal?: number}} Act */
 /** @typedef {AnyAct & {title: string, ratification: number | null,
- *	ratification_state: Maybe}} CouncilAct */
+ *	ratification_state: Maybe, revert_failure: Maybe}} CouncilAct */
 /** @typedef {{members: string[], members_names: Maybe[],
  *	threshold: number, acts: number}} Body */
 /** @typedef {{name: string, value: string, unit: string, min: string,
@@ -121,7 +121,7 @@
  * "chain.account": {has_code: boolean, balance_wei: string, nonce: string},
  * "chain.status": ChainStatus[],
  * "election.get": Paged & {state: string, work: string, result: any, consents?: {option: number, consent: string}[]},
- * "execution.list": Paged & {executions: {state: string, waiting?: import("../calls/simulation.js").Waiting}[]},
+ * "execution.list": Paged & {executions: {state: string, cause?: string, waiting?: import("../calls/simulation.js").Waiting}[]},
  * "council.act": CouncilAct & {actions: Action[], revert: Action[]},
  * "council.acts": Paged & {acts: CouncilAct[]},
  * "office.list": {offices: import("../protocol/offices.js").Office[], founder?: string | null},
@@ -146,6 +146,7 @@
  *	remedy: {type: string, action: Action, proposal: number | null} | null,
  *	upgrade?: import("../parts/upgrade.js").Upgrade},
  * "params.list": {params: Parameter[]},
+ * "proposal.get": Proposal,
  * "proposal.list": Paged & {proposals: Row[]},
  * "proposal.preview": {effects: Effect[], concentration?: Concentration, thresholds?: Thresholds[], raised_types?: string[], overridden_types?: string[],
  *	repeats?: import("../calls/repeats.js").Repeat[], error: {name: string, message: string} | null},
@@ -155,7 +156,7 @@
  * "node.status": {height: string, voters: number, ready: boolean, quorum?: boolean, lost_from_ms?: string, restored_ms?: string},
  * "registrars.get": Body & {one_member_one_vote: boolean},
  * "stats.get": {deposit_next: string, voters: number, epoch_ends_ms: string},
- * "tally.get": Tally,
+ * "tally.get": Tally & {cannot_pass?: CannotPass},
  * "treasury.foreign": Paged & {payments: {chain: string, tx: string, token: Maybe,
  *	to: Maybe, amount: Maybe}[]},
  * "treasury.get": Paged & {ledger: string, deposits: string, chains: Chain[],

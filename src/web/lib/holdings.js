@@ -70,16 +70,16 @@ async function readWallet(chain, depositor) {
 	return { connected, wallet: null, balance: 0n, progress, failure };
 }
 
-/** The node lists only pending withdrawals. Their numbers are stored, so that
- * their outcomes can be proven later.
+/** The node searches only the network's latest withdrawals. Their numbers are
+ * stored, so that their outcomes can be proven later.
  * @param {Holder} holder */
 async function withdrawalsOf({ account, index }) {
 	const { client } = session;
 	const name = `withdrawals/${client.genesisHash}/${index}`;
-	/** @type {{withdrawals: {number: number}[]}} */
-	const { withdrawals } = await client.call("voter.get", { account });
+	/** @type {{withdrawals: {number: number}[], ended_withdrawals?: number[]}} */
+	const { withdrawals, ended_withdrawals = [] } = await client.call("voter.get", { account });
 	const pending = withdrawals.map(({ number }) => Number(number));
-	const numbers = [...new Set([...pending, ...(recall(name) ?? [])])]
+	const numbers = [...new Set([...pending, ...ended_withdrawals.map(Number), ...(recall(name) ?? [])])]
 		.sort((a, b) => b - a)
 		.slice(0, WITHDRAWALS_SHOWN);
 	remember(name, numbers);

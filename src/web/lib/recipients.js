@@ -3,8 +3,10 @@
 import { argumentsOf } from "../protocol/abi.js";
 import { isCall } from "../protocol/actions.js";
 import { toHex } from "../protocol/bytes.js";
+import { checksumAddress } from "../protocol/evm.js";
 import { Mistake } from "./mistake.js";
 import { ask } from "./session.js";
+import { t } from "./words.js";
 
 /** @import { Action, ChainStatus } from "./answers.js" */
 /** @import { Phrase } from "./words.js" */
@@ -116,15 +118,15 @@ async function doubtOf({ kind, chain, to }, { contracts, safe }) {
 }
 
 /** @param {Payment[]} payments @param {Loss[]} [losses] Receives the burnt funds; no account is then looked up.
- * @returns {Promise<Phrase[]>} */
+ * @returns {Promise<string[]>} */
 async function check(payments, losses) {
 	if (!payments.length) return [];
 	const chains = await ask("chain.status").catch(() => []);
 	const treasury = payments.some(({ token }) => token !== null)
 		? await ask("treasury.get").catch(() => null)
 		: null;
-	/** @type {Set<Phrase | null>} */
-	const warnings = new Set();
+	/** The recipients that each warning concerns. @type {Map<Phrase, Set<string>>} */
+	const warnings = new Map();
 	for (const payment of payments) {
 		const { kind, chain, to, token, amount = 0n } = payment;
 		const status = chains.find((each) => each.chain === chain);
@@ -139,18 +141,21 @@ async function check(payments, losses) {
 			throw mistake;
 		}
 		if (!status?.contracts || (token !== null && (!held || held.problem)))
-			warnings.add("recipient.unchecked");
+			warnings.set("recipient.unchecked", new Set());
 		if (isLost || isOwnerless(to)) {
 			const address = token ? addressOf(token) : token === 0n ? (status?.contracts?.token ?? addressOf(0n)) : null;
 			losses?.push({ chain, token: address, amount, cause: "loss.burnt" });
-		} else if (status && !losses && !warnings.has("recipient.unchecked"))
-			warnings.add(await doubtOf(payment, status));
+		} else if (status && !losses && !warnings.has("recipient.unchecked")) {
+			const doubt = await doubtOf(payment, status);
+			if (doubt) warnings.set(doubt, (warnings.get(doubt) ?? new Set()).add(checksumAddress(addressOf(to))));
+		}
 	}
-	return [...warnings].flatMap((word) => word ?? []);
+	return [...warnings].map(([phrase, recipients]) =>
+		payments.length > 1 && phrase !== "recipient.unchecked" ? `${t(phrase)} (${[...recipients].join(", ")})` : t(phrase));
 }
 
 /** Throws if an action pays to an address that nobody can control. Returns the
- * warnings, including one for an incomplete check.
+ * texts of the warnings, including one for an incomplete check.
  * @param {Action[]} actions */
 export const checkRecipients = (actions) => check(actions.flatMap(paymentsOf));
 

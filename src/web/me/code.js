@@ -4,7 +4,7 @@ import { updateKey } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
 import { session } from "../lib/session.js";
-import { communityName } from "../lib/site.js";
+import { communityName, uses } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { button, quiet, said } from "../parts/basics.js";
 import { action, field, form, submit } from "../parts/form.js";
@@ -12,6 +12,8 @@ import { CODE_LENGTH, decodeCode, encodeCode, normaliseCode } from "./code-forma
 import { seedForm, signInWith } from "./seed.js";
 
 /** @import { Entry } from "../lib/keyring.js" */
+
+const purpose = () => h("p", "", t("code.what"), uses().wallet && ` ${t("code.withdraws")}`);
 
 /** @param {string} code */
 async function copy(code) {
@@ -45,7 +47,7 @@ export function codeSheet(entry, seed, next) {
 			h("strong", "printed", t("code.title"), ": ", said(owner)),
 			h("p", "printed", location.origin + location.pathname),
 			h("code", { id: "recovery-code", translate: "no" }, code),
-			h("p", "", t("code.what")),
+			purpose(),
 		),
 		form("copy", null, [button(t("code.print"), () => print()), submit(t("code.copy"), "")], () =>
 			copy(code),
@@ -60,7 +62,7 @@ export function codeOffer(entry, next) {
 	const place = h("div", "stack");
 	return fill(
 		place,
-		h("p", "", t("code.what")),
+		purpose(),
 		seedForm("show-code", entry, t("code.show"), (seed) =>
 			focusOn(fill(place, codeSheet(entry, seed, next))),
 		),

@@ -81,7 +81,7 @@ async function preview({ title, place, starts_ms, ends_ms, items }, chair) {
 			[t("meeting.chair"), nameOf(chair.account, chair.name)],
 		),
 		await fullAgenda(items, forecasts),
-		doubts.map((phrase) => notice("warn", t(phrase))),
+		doubts.map((text) => notice("warn", text)),
 		twin && notice("warn", t("meeting.twin"), link(`/meeting/${twin.meeting}`, said(twin.title))),
 		quiet(t("meeting.final"), " ", t("text.permanent")),
 	);

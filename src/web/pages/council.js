@@ -3,7 +3,8 @@ import { checkCouncilAct, councilTerms } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { loadPagePhrases } from "../lib/on-demand.js";
 import { reload } from "../lib/route.js";
-import { ask, findMember, send, session } from "../lib/session.js";
+import { ask, askRows, findMember, send, session } from "../lib/session.js";
+import { cancelledByVeto, withVetoes } from "../lib/vetoes.js";
 import { rich, t, term } from "../lib/words.js";
 import { actByline, actDue, actLabels } from "../parts/acts.js";
 import {
@@ -20,12 +21,15 @@ import { effects } from "../parts/effects.js";
 import { action } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
 import { explain } from "../parts/problem.js";
+import { summary } from "../parts/summary.js";
 import { encodeActions } from "../protocol/actions.js";
 
 /** @import { Action, CouncilAct } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
 
-export const live = () => ({ types: ["act"], everybody: true });
+const CANCELLED_SEARCHED = 200;
+
+export const live = () => ({ types: ["act", "veto"], everybody: true });
 
 /** @param {CouncilAct} act */
 const line = (act) =>
@@ -61,6 +65,7 @@ async function oneAct(number, members) {
 		h("h1", { "data-id": JSON.stringify(terms) }, said(act.title)),
 		actByline(act),
 		act.failure && notice("bad", explain(act.failure)),
+		act.revert_failure && notice("bad", t("council.notReversed"), " ", explain(act.revert_failure)),
 		card("does", t("does.title"), await does(act.actions, pending)),
 		card("undo", t("council.undo"), await does(act.revert, false)),
 		h(
@@ -107,6 +112,16 @@ async function lostSeat(seat) {
 	return notice("warn", h("p", "", rich("council.seatLost", { name })));
 }
 
+async function vetoList() {
+	const [open, cancelled] = await Promise.all([
+		askRows("proposal.list", "proposals", { state: "open" }).then(withVetoes),
+		cancelledByVeto(CANCELLED_SEARCHED),
+	]);
+	const vetoed = [...open.filter((each) => each.vetoed), ...cancelled];
+	return vetoed.length > 0 &&
+		h("section", { id: "vetoed", class: "stack" }, h("h2", "", t("home.vetoed")), vetoed.map((each) => summary(each)));
+}
+
 /** @param {Route} route */
 export default async function council({ args }) {
 	await loadPagePhrases();
@@ -132,6 +147,7 @@ export default async function council({ args }) {
 					]
 				: quiet(t("vacant")),
 		),
+		await vetoList(),
 		h("h2", "", t("acts")),
 		await pagedList(
 			"council.acts",

@@ -5,6 +5,7 @@ import { h } from "../lib/dom.js";
 import { loadElections } from "../lib/elections.js";
 import { askRows, session } from "../lib/session.js";
 import { communityName, site, uses } from "../lib/site.js";
+import { cancelledByVeto, withVetoes } from "../lib/vetoes.js";
 import { t } from "../lib/words.js";
 import { actsToApprove } from "../parts/acts.js";
 import { link, linkButton, quiet, row, said } from "../parts/basics.js";
@@ -26,14 +27,14 @@ const RESULTS_SHOWN = 12;
 
 export const live = () => ({ types: session.oneVoteEach ? ["tally", "meeting"] : ["tally"] });
 
-/** @param {"waiting" | "represented" | "voted" | "open" | "coming" | "results"} id
+/** @param {"waiting" | "represented" | "voted" | "open" | "coming" | "vetoed" | "results"} id
  * @param {Row[]} votes @param {Set<number>} [items] those of the pending meetings */
-const group = (id, votes, items) =>
+const group = (id, votes, items, title = t(`home.${id}`, { count: votes.length })) =>
 	votes.length > 0 &&
 	h(
 		"section",
 		{ id, class: "stack", "data-merge": true },
-		h("h2", "", t(`home.${id}`, { count: votes.length })),
+		h("h2", "", title),
 		h("div", { class: "agenda", "data-merge": true }, agendaRows(votes, items)),
 	);
 
@@ -45,7 +46,7 @@ const openVotes = () =>
 	pagedList(
 		"proposal.list",
 		{ state: "open", sort: "closing", ascending: true, tallies: true },
-		({ proposals }) => agendaRows(proposals),
+		async ({ proposals }) => agendaRows(await withVetoes(proposals)),
 		t("home.none"),
 		"agenda",
 	);
@@ -53,16 +54,19 @@ const openVotes = () =>
 /** A replaced key has an agenda only if it can vote on the register.
  * @param {ReturnType<typeof meetingCards>} meetings list their upcoming items themselves */
 async function myVotes(meetings) {
-	const [votes, approvals, { items, needsApproval }] = await Promise.all([agenda(), actsToApprove(), meetings]);
-	if (!session.me && !votes.length) return null;
+	const [all, approvals, { items, needsApproval }] = await Promise.all([agenda().then(withVetoes), actsToApprove(), meetings]);
+	if (!session.me && !all.length) return null;
+	const votes = all.filter((vote) => !vote.vetoed);
 	const waiting = votes.filter((vote) => waitsForMe(vote) && !vote.represented);
 	const rest = votes.filter((vote) => !vote.may_vote && !vote.ballot);
-	const isAsked = votes.some(({ candidacy }) => candidacy?.consent === "pending");
-	const mayNominate = votes.some(({ state, election }) => election && state === "submitted");
+	// A wallet may turn out to have no tokens.
+	const title = waiting.some((vote) => vote.isPowerUnknown) ? t("home.title") : undefined;
+	const isAsked = all.some(({ candidacy }) => candidacy?.consent === "pending");
+	const mayNominate = all.some(({ state, election }) => election && state === "submitted");
 	const nominations = mayNominate ? await (await loadElections()).nominationPrompts() : [];
 	return [
-		isAsked && h("div", "stack", (await loadElections()).consentPrompts(votes)),
-		group("waiting", waiting, items) || (!needsApproval && !approvals && !isAsked && quiet(t("home.done"))),
+		isAsked && h("div", "stack", (await loadElections()).consentPrompts(all)),
+		group("waiting", waiting, items, title) || (!needsApproval && !approvals && !isAsked && quiet(t("home.done"))),
 		waiting.length > 0 &&
 			row(
 				linkButton(isChaired(waiting[0], items) ? `/meeting/${waiting[0].meeting}` : `/proposal/${waiting[0].proposal}`, t("home.vote"), "primary"),
@@ -89,6 +93,11 @@ async function myVotes(meetings) {
 			"coming",
 			rest.filter((vote) => vote.state !== "voting" && !items.has(vote.proposal)),
 		),
+		group(
+			"vetoed",
+			all.filter((vote) => vote.vetoed),
+			items,
+		),
 	];
 }
 
@@ -103,18 +112,22 @@ const proposeButtons = (offersMeeting) =>
 
 async function currentVotes() {
 	const meetings = meetingCards();
-	const [votes, { cards, ended }, steps, decided, counting, decrypting, exposure, convenes] = await Promise.all([
+	const [votes, { cards, ended }, steps, uncancelled, vetoed, counting, decrypting, exposure, convenes] = await Promise.all([
 		myVotes(meetings).then(
 			async (mine) => mine ?? [h("h2", "", t("home.title")), await openVotes()],
 		),
 		meetings,
 		firstSteps(),
 		proposalsWith({ state: "decided", sort: "closing" }, RESULTS_SHOWN),
-		proposalsWith({ state: "counting" }),
-		proposalsWith({ state: "decrypting" }),
+		cancelledByVeto(RESULTS_SHOWN),
+		proposalsWith({ state: "counting" }).then(withVetoes),
+		proposalsWith({ state: "decrypting" }).then(withVetoes),
 		exposureNotice(),
 		isConvener(),
 	]);
+	const decided = [...uncancelled, ...vetoed]
+		.sort((a, b) => Number(b.voting_end_ms) - Number(a.voting_end_ms))
+		.slice(0, Math.max(RESULTS_SHOWN, uncancelled.length));
 	const results = group("results", [...decrypting, ...counting, ...decided]);
 	const numbers = decided.map(({ proposal }) => proposal).sort((a, b) => a - b);
 	const minutes = numbers.length > 0 && link(`/minutes/${numbers}`, t("minutes.title"));

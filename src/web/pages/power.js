@@ -32,11 +32,12 @@ export const live = () => ({ types: ["transfer", "maturity", "delegation"] });
 const SUSPENDED = "9223372036854775807";
 
 /** @param {Delegation} delegation */
-const scope = ({ types, expires_ms, from_height }) =>
+const scope = ({ types, amount, expires_ms, from_height }) =>
 	h(
 		"small",
 		"",
 		types.map((type) => term("type", type)).join(", ") || t("delegate.all"),
+		amount && ` · ${t("power.limit", { amount: tokens(amount) })}`,
 		" · ",
 		expires_ms
 			? t("time.until", { end: moment(expires_ms) })
@@ -112,7 +113,7 @@ const received = (each) =>
 	h(
 		"div",
 		"stack",
-		split([person(each.principal, each.principal_name), scope(each)], each.amount && tokens(each.amount)),
+		h("span", "", person(each.principal, each.principal_name), scope(each)),
 		action("decline", t("power.decline"), async () => {
 			await send({ undelegate: { principal: each.principal } });
 			reload(t("delegate.done"));

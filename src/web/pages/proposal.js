@@ -7,11 +7,13 @@ import { definitionOf, possibleActions, loadElections, withElection } from "../l
 import { splitLead } from "../lib/lead.js";
 import { expectedKey } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
+import { loadPagePhrases } from "../lib/on-demand.js";
 import { fullLink, reload } from "../lib/route.js";
 import { ask, askRows, hasOffices, parameters, send, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { tokenPower } from "../lib/token-power.js";
 import { UNDECIDED } from "../lib/units.js";
+import { IN_PROGRESS, isVetoed } from "../lib/vetoes.js";
 import { loadSealed, readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { ballotView } from "../parts/ballot-view.js";
@@ -51,6 +53,7 @@ import {
 	specialRules,
 } from "../parts/summary.js";
 import { Tally } from "../parts/tally.js";
+import { vetoPeriod } from "../parts/veto-period.js";
 import { warnings } from "../parts/warnings.js";
 import { isRefusal } from "../protocol/errors.js";
 import { fingerprint } from "../protocol/network.js";
@@ -143,6 +146,10 @@ function stopForm(kind, shown) {
 		const isLocked = definitionOf(shown)?.office && isRefusal(error, "unauthorised");
 		throw isLocked ? new Mistake("elect.noCancel") : error;
 	}
+	/** The period can end while the page is open. @param {unknown} error */
+	function explainVeto(error) {
+		throw isRefusal(error, "wrong_state") && /too late to veto/.test(`${error}`) ? new Mistake("veto.late") : error;
+	}
 	const reason = textarea("reason", 2);
 	return fold(
 		t(`proposal.${kind}`),
@@ -157,7 +164,7 @@ function stopForm(kind, shown) {
 					proposal,
 					reason: readText(reason, 1024, kind === "veto"),
 				};
-				await (kind === "veto" ? send({ veto: why }) : send({ cancel: why }).catch(explain));
+				await (kind === "veto" ? send({ veto: why }).catch(explainVeto) : send({ cancel: why }).catch(explain));
 				reload(t("saved"));
 			},
 		),
@@ -218,15 +225,18 @@ async function isExemptFromVeto(shown) {
 async function councilTools(shown) {
 	const { state, vetoes } = shown;
 	const account = session.me?.account;
-	return (
+	const mayVeto =
 		account &&
-		["submitted", "voting", "decrypting", "counting", "queued"].includes(state) &&
+		IN_PROGRESS.includes(state) &&
+		!shown.actions.some(({ kind }) => kind === "override") &&
 		!vetoes.overridden &&
 		!vetoes.accounts.includes(account) &&
 		(await ask("council.get")).members.includes(account) &&
-		!(await isExemptFromVeto(shown)) &&
-		card("veto", t("council.title"), stopForm("veto", shown))
-	);
+		!(await isExemptFromVeto(shown));
+	if (!mayVeto) return null;
+	await loadPagePhrases();
+	const { isOver, text } = await vetoPeriod(shown);
+	return card("veto", t("council.title"), text && h("p", "", text), !isOver && stopForm("veto", shown));
 }
 
 /** @param {Proposal} shown */
@@ -293,7 +303,7 @@ export async function fullPage({ shown, alerts, standing }) {
 	]);
 	const about = withElection(shown, shown);
 	return [
-		labels(about),
+		labels({ ...about, vetoed: isVetoed(shown) }),
 		h("h1", { "data-id": shown.id }, said(shown.title)),
 		h(
 			"div",

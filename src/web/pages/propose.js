@@ -184,7 +184,7 @@ function steps(composer, proposal) {
 						shown,
 						repeats.element,
 						losses.element,
-						doubts.map((word) => notice("warn", t(word))),
+						doubts.map((text) => notice("warn", text)),
 						await duplicateNotice(written.title),
 						await depositNote(),
 						quiet(t("propose.final"), " ", t("text.permanent")),

@@ -4,9 +4,10 @@ import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { loadPagePhrases } from "../lib/on-demand.js";
 import { ask, askRows, session } from "../lib/session.js";
+import { recall, remember } from "../lib/storage.js";
 import { tokens } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
-import { address, asset, money } from "../parts/assets.js";
+import { address, asset, isListed, money } from "../parts/assets.js";
 import {
 	badge,
 	card,
@@ -75,6 +76,17 @@ const holdings = (held, status) =>
 		addresses(held, status),
 	);
 
+/** The node describes a token only with its balance, so the last description is kept for an endpoint's outage.
+ * @param {Chain[]} chains @param {{chain: string, token: string | null}} payment */
+function paidAsset(chains, { chain, token }) {
+	const current = asset(chains, chain, token);
+	if (!token) return current;
+	const name = `token/${chain}/${token.toLowerCase()}`;
+	if (!isListed(chains, chain, token)) return recall(name) ?? current;
+	remember(name, current);
+	return current;
+}
+
 /** @param {Answers["treasury.get"]} page */
 const paid = ({ payments, chains }) =>
 	payments.map((payment) =>
@@ -85,16 +97,15 @@ const paid = ({ payments, chains }) =>
 				h(
 					"strong",
 					"",
-					money(
-						payment.amount,
-						asset(chains, payment.chain, payment.token),
-					),
+					money(payment.amount, paidAsset(chains, payment)),
 				),
 				badge(
 					TONES[payment.state] ?? "plain",
 					term("payment", payment.state),
 				),
 			),
+			payment.token && !isListed(chains, payment.chain, payment.token) &&
+				quiet(t("treasury.token"), " ", address(payment.token)),
 			proposalLink(payment),
 			quiet(address(payment.to), h("br"), moment(payment.made_ms)),
 		),
@@ -114,7 +125,8 @@ async function foreignCard(chains) {
 				h(
 					"div",
 					"stack",
-					amount && h("strong", "", money(amount, asset(chains, chain, token))),
+					amount && h("strong", "", money(amount, paidAsset(chains, { chain, token }))),
+					token && !isListed(chains, chain, token) && quiet(t("treasury.token"), " ", address(token)),
 					quiet(to && [address(to), h("br")], t("deposit.tx"), " ", h("code", "", tx)),
 				),
 			),

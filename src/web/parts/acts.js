@@ -17,10 +17,10 @@ import { badge, isVacancy, link, nameOf, notice, person, quiet, row } from "./ba
 import { tick } from "./form.js";
 import { newestRule } from "./problem.js";
 
-/** @import { Act, AnyAct } from "../lib/answers.js" */
+/** @import { Act, AnyAct, CouncilAct } from "../lib/answers.js" */
 
 /** @type {Record<string, string>} */
-const TONES = { open: "info", delayed: "warn", done: "good", failed: "bad" };
+const TONES = { open: "info", delayed: "warn", done: "good", failed: "bad", unreversed: "bad" };
 
 /** @param {Act} act */
 function titlePhrase(act) {
@@ -40,12 +40,19 @@ export const actTitle = (act) =>
 /** @param {AnyAct & Partial<Act>} act */
 const isReport = ({ kind = "", ground = "" }) => Boolean(departureOf({ kind, ground }));
 
+/** A council act stays "done" in the ledger after the voters have rejected it.
+ * @param {AnyAct & Partial<CouncilAct>} act */
+function shownActState({ state, ratification_state, revert_failure }) {
+	if (ratification_state !== "rejected") return state;
+	return revert_failure ? "unreversed" : "reversed";
+}
+
 /** @param {AnyAct} act */
 export const actLabels = (act) =>
 	row(
 		isReport(act) && act.state === "done"
 			? badge("plain", t("member.ended"))
-			: badge(TONES[act.state] ?? "plain", term("actState", act.state)),
+			: badge(TONES[shownActState(act)] ?? "plain", term("actState", shownActState(act))),
 		h("span", "quiet", t("act.number", { number: act.act })),
 	);
 

@@ -41,11 +41,15 @@ export function shownState(proposal) {
 	return proposal.review?.waits_until_ms ? "passed" : state;
 }
 
+/** The ledger records a cancelled execution as expired. @param {Status} proposal */
+export const isCancelled = ({ state, reason }) =>
+	state === "cancelled" || (state === "expired" && reason === "it was not executed on its chain");
+
 /** @param {Status} proposal */
 export const stateName = (proposal) =>
 	term(
 		proposal.election ? "electionState" : "state",
-		proposal.reason === "it was not executed on its chain" ? "cancelled" : shownState(proposal),
+		isCancelled(proposal) ? "cancelled" : shownState(proposal),
 		term("state", proposal.state),
 	);
 

@@ -49,5 +49,6 @@ export async function outcomeNotice({ proposal, state, actions, reason, submitte
 	if (isFromBackup && (await chainStatuses()).some((status) => status.keys_stolen))
 		return notice("warn", t("outcome.restored"));
 	if (state === "queued") return batch && (await loadCalls()).waitingNotice(batch);
-	return ["abandoned", "cancelled", "lost"].includes(batch?.state) && notice("warn", term("outcome", batch.state));
+	if (batch?.state === "cancelled") return (await loadCalls()).cancellationNotice(batch);
+	return ["abandoned", "lost"].includes(batch?.state) && notice("warn", term("outcome", batch.state));
 }

@@ -24,7 +24,7 @@ function revealer(digits) {
 export function concise(content, tone = "bad") {
 	const element = h("div", "stack", content);
 	for (const each of element.querySelectorAll(".warn")) each.classList.replace("warn", tone);
-	for (const each of element.querySelectorAll("a code")) each.replaceWith(t("ballot.unnamed"));
+	for (const each of element.querySelectorAll("a code:not(.recipient)")) each.replaceWith(t("ballot.unnamed"));
 	for (const code of element.querySelectorAll("code:not(details *, .recipient)"))
 		fill(code, `${code.textContent}`.split(HEX).map((part, i) => (i % 2 ? revealer(part) : part)));
 	return element;

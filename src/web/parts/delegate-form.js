@@ -14,7 +14,7 @@ import {
 	field,
 	form,
 	input,
-	readAmount,
+	readPositive,
 	readTime,
 	select,
 	submit,
@@ -62,7 +62,7 @@ function extent() {
 		return {
 			kind: kind.value,
 			types: subjects.hidden ? [] : types,
-			amount: part.hidden ? 0 : readAmount(amount, TOKEN_PLACES),
+			amount: part.hidden ? 0 : readPositive(amount, TOKEN_PLACES),
 		};
 	}
 	return {

@@ -29,6 +29,7 @@ import {
 	field,
 	input,
 	readAmount,
+	readPositive,
 	readText,
 	select,
 	textarea,
@@ -348,7 +349,7 @@ function payment(action, { chains }) {
 			return {
 				chain,
 				token: token || null,
-				amount: readAmount(amount, places),
+				amount: readPositive(amount, places),
 			};
 		},
 	};

@@ -176,8 +176,9 @@ export const knownChains = (patienceMs = PATIENCE_MS) =>
  * @param {Record<string, unknown>} subject identifies the actions in RPC calls
  * @param {boolean} ahead whether they are yet to be carried out
  * @param {boolean} isShort true on a ballot, which omits technical details and successful checks
+ * @param {boolean} isQueued true once the proposal has passed
  */
-export async function effects(actions, subject, ahead, isShort = false) {
+export async function effects(actions, subject, ahead, isShort = false, isQueued = false) {
 	const onChain = actions.some(isOnChain);
 	const [preview, chains, calls] = await Promise.all([
 		ask("proposal.preview", subject).catch(() => null),
@@ -185,7 +186,7 @@ export async function effects(actions, subject, ahead, isShort = false) {
 		onChain ? loadCalls() : null,
 	]);
 	const known = { chains, ahead, isShort };
-	const batch = await calls?.chainEffects(actions, subject, { ...known, ...preview });
+	const batch = await calls?.chainEffects(actions, subject, { ...known, ...preview, isQueued });
 	const items = await Promise.all(
 		actions.map(async (action, i) => {
 			const description =
@@ -220,6 +221,6 @@ export async function proposalEffects({ proposal, actions, state, ratifies }, is
 					t("proposal.number", { number: ratifies }),
 				),
 			}),
-		await effects(actions, { proposal }, ahead && ratifies === null, isShort),
+		await effects(actions, { proposal }, ahead && ratifies === null, isShort, state === "queued"),
 	];
 }

@@ -93,8 +93,16 @@ export function readText(control, maxBytes, required = false) {
 /** @param {HTMLInputElement} control @param {number} places */
 export function readAmount(control, places) {
 	const amount = parseDecimal(control.value, places);
-	if (amount === null)
-		throw new Mistake(places ? "form.number" : "form.whole", {}, control);
+	if (amount !== null) return amount;
+	if (places > 0 && parseDecimal(control.value, control.value.length))
+		throw new Mistake("form.decimals", { decimals: places }, control);
+	throw new Mistake(places ? "form.number" : "form.whole", {}, control);
+}
+
+/** @param {HTMLInputElement} control @param {number} places */
+export function readPositive(control, places) {
+	const amount = readAmount(control, places);
+	if (!amount) throw new Mistake("form.positive", {}, control);
 	return amount;
 }
 

@@ -71,9 +71,10 @@ function figures(tally) {
 }
 
 export class ListTally extends HTMLElement {
-	/** @param {Tally} tally */
-	constructor(tally) {
+	/** @param {Tally} tally @param {boolean} [isVetoed] */
+	constructor(tally, isVetoed) {
 		super();
+		this.isVetoed = isVetoed;
 		this.className = "field";
 		this.proposal = tally.proposal;
 		this.show(tally);
@@ -83,9 +84,9 @@ export class ListTally extends HTMLElement {
 	 * @param {Tally} tally */
 	async show(tally) {
 		this.latest = tally;
-		const isDoubtful = tally.state === "voting" && tally.would_pass && tally.eligible.members_before_ms;
+		const isDoubtful = tally.state === "voting" && tally.would_pass && (this.isVetoed || tally.eligible.members_before_ms);
 		fill(this, figures(isDoubtful ? { ...tally, would_pass: this.canPass ?? null } : tally));
-		if (!isDoubtful || this.canPass !== undefined) return;
+		if (!isDoubtful || this.isVetoed || this.canPass !== undefined) return;
 		this.canPass = null;
 		this.canPass = await ask("tally.get", { proposal: this.proposal }).then((full) => !("cannot_pass" in full), () => null);
 		this.show(this.latest);

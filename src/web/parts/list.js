@@ -16,8 +16,8 @@ const CALLS_TO_FILL = 5;
  * Lists the results of a paginated RPC method, with a "Show more" button.
  * @template {keyof Answers} Method
  * @param {Method} method @param {Record<string, unknown>} params
- * @param {(page: Answers[Method]) => (HTMLElement | false)[]} draw returns false for a row that
- *	is hidden but counts towards the page size
+ * @param {(page: Answers[Method]) => (HTMLElement | false)[] | Promise<(HTMLElement | false)[]>} draw
+ *	returns false for a row that is hidden but counts towards the page size
  * @param {string} empty the text for an empty list
  */
 export async function pagedList(method, params, draw, empty, style = "stack") {
@@ -35,7 +35,7 @@ export async function pagedList(method, params, draw, empty, style = "stack") {
 		for (let calls = 0; !rows.length || (missing > 0 && calls < CALLS_TO_FILL); calls++) {
 			const limit = missing > 0 ? missing : size;
 			const page = await ask(method, { ...params, limit, cursor: position });
-			const drawn = draw(page);
+			const drawn = await draw(page);
 			missing -= drawn.length;
 			rows.push(...drawn.flatMap((each) => each || []));
 			position = /** @type {{cursor?: string}} */ (page).cursor;

@@ -5,6 +5,7 @@ import { earlier, moment, timeLeft } from "../lib/format.js";
 import { session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
 import { power, tokens } from "../lib/units.js";
+import { endedByVeto } from "../lib/vetoes.js";
 import { rich, t, term } from "../lib/words.js";
 import {
 	badge,
@@ -44,22 +45,23 @@ const TONES = {
 	"execution-failed": "bad",
 };
 
-/** @param {import("./basics.js").Status & {advisory?: boolean}} about */
+/** @param {Row} about */
 const stateBadge = (about) => [
 	badge(TONES[shownState(about)] ?? "plain", stateName(about)),
+	(about.vetoed || endedByVeto(about)) && badge("bad", t("veto.badge")),
 	about.advisory && badge("plain", t("meeting.advisory")),
 ];
 
 /** @param {Row} about */
-export const labels = ({ state, reason, type, proposal, election, privacy, advisory, review }) =>
+export const labels = (about) =>
 	row(
-		stateBadge({ state, reason, election, advisory, review }),
+		stateBadge(about),
 		h(
 			"span",
 			"quiet",
-			`${t("proposal.number", { number: proposal })} · ${term("type", type)}`,
-			election && ` · ${t("election.title")}`,
-			privacy && ` · ${term("tally", privacy)}`,
+			`${t("proposal.number", { number: about.proposal })} · ${term("type", about.type)}`,
+			about.election && ` · ${t("election.title")}`,
+			about.privacy && ` · ${term("tally", about.privacy)}`,
 		),
 	);
 
@@ -275,7 +277,7 @@ export const summary = (about, heading = "h3") =>
 		labels(about),
 		h(heading, "", proposalLink(about)),
 		deadline(about),
-		winnersLine(about) ?? (about.tally && new ListTally(about.tally)),
+		winnersLine(about) ?? (about.tally && new ListTally(about.tally, about.vetoed)),
 	);
 
 /** Equal for proposals whose deadlines read the same. @param {Row} about */
@@ -302,7 +304,8 @@ export const agendaRows = (votes, items) =>
 			isNewDate && h("div", "date", inMeeting && !about.closing ? h("strong", "", t("meeting.inSession")) : deadline(about)),
 			h("h3", "", inMeeting ? link(`/meeting/${about.meeting}`, said(about.title)) : proposalLink(about)),
 			!isOpen && row(stateBadge(about), winnersLine(about)),
-			isOpen && about.tally && new ListTally(about.tally),
+			isOpen && about.vetoed && h("p", "", t("veto.reached")),
+			isOpen && about.tally && new ListTally(about.tally, about.vetoed),
 			"may_vote" in about && myPart(about),
 		);
 	});

@@ -3,13 +3,15 @@ import { foldText } from "../lib/fold.js";
 import { go } from "../lib/route.js";
 import { isTypeUsed } from "../lib/subjects.js";
 import { TYPES } from "../lib/units.js";
+import { withVetoes } from "../lib/vetoes.js";
 import { t, term } from "../lib/words.js";
-import { button, row } from "./basics.js";
+import { button, isCancelled, row } from "./basics.js";
 import { filtered } from "./filter.js";
 import { field, input, select } from "./form.js";
 import { pagedList } from "./list.js";
 import { summary } from "./summary.js";
 
+/** @import { Row } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
 
 const STATES = [
@@ -33,16 +35,23 @@ const MINUTES_MAX = 50;
 function list(query) {
 	const words = foldText(query.get("search") ?? "");
 	const state = query.get("state") ?? undefined;
+	// The filters follow the badges, and the ledger has two states that read "Cancelled".
+	const wantsCancelled = state === "cancelled";
+	/** @param {Row} each */
+	const fits = (each) =>
+		foldText(each.title).includes(words) && (wantsCancelled ? isCancelled(each) : state !== "expired" || !isCancelled(each));
 	return pagedList(
 		"proposal.list",
 		{
-			state: state === "passed" ? "accepted" : state,
+			state: wantsCancelled ? undefined : state === "passed" ? "accepted" : state,
 			tallies: true,
 			type: query.get("type") ?? undefined,
-			limit: words ? 200 : 25,
+			limit: words || wantsCancelled ? 200 : 25,
 		},
-		({ proposals }) =>
-			proposals.map((each) => foldText(each.title).includes(words) && summary(each, "h2")),
+		async ({ proposals }) => {
+			const shown = await withVetoes(proposals.filter(fits));
+			return [...shown.map((each) => summary(each, "h2")), ...Array(proposals.length - shown.length).fill(false)];
+		},
 		t("nothingFound"),
 		"cards",
 	);

@@ -1,6 +1,6 @@
 // Components that the cards of the wallet page share.
 import { h } from "../lib/dom.js";
-import { decimal, parseDecimal, TOKEN_PLACES } from "../lib/format.js";
+import { decimal, TOKEN_PLACES } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { tokens } from "../lib/units.js";
 import { t } from "../lib/words.js";
@@ -60,9 +60,6 @@ export function amountField(label, least, most) {
 		all: button(t("wallet.maximum"), () => enter(maximum)),
 		clear: () => enter(""),
 		read() {
-			const { value } = control;
-			if (parseDecimal(value, TOKEN_PLACES) === null && parseDecimal(value, value.length))
-				throw new Mistake("wallet.places", {}, control);
 			const amount = readAmount(control, TOKEN_PLACES);
 			if (amount < least)
 				throw new Mistake("wallet.tooLittle", { amount: tokens(least) }, control);

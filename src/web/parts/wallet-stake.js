@@ -50,7 +50,7 @@ function withdrawForm({ rules, depositor, progress }, mine, wallet) {
 		const rest = most - amount;
 		const question = [t("withdraw.sure", { amount: tokens(amount), address: wallet.address })];
 		if (rest > 0n && rest < least) question.push(t("withdraw.dust", { amount: tokens(rest) }));
-		question.push(...(await checkWithdrawal(wallet.chain, wallet.address)).map((word) => t(word)));
+		question.push(...(await checkWithdrawal(wallet.chain, wallet.address)));
 		await wallet.check();
 		if (!confirm(question.join("\n\n"))) return;
 		const sent = await send({ withdraw: { to: wallet.address, amount } });

@@ -18,6 +18,10 @@ import { marksLine } from "../parts/marks-line.js";
 
 /** @import { Answers } from "../lib/answers.js" */
 
+/** The node counts a member's stake for each of that member's delegates, and before the cap.
+ * @param {Answers["delegate.list"]["delegates"][0]} delegate */
+const isOverstated = ({ castable, stake }) => typeof castable === "string" && BigInt(castable) < BigInt(stake);
+
 /** @param {Answers["delegate.list"]} page */
 const cards = ({ delegates, votes }) =>
 	delegates.map((delegate) =>
@@ -26,7 +30,7 @@ const cards = ({ delegates, votes }) =>
 			"card",
 			h("h2", "", person(delegate.account, delegate.name)),
 			quiet(
-				t("delegates.trust", {
+				t(isOverstated(delegate) ? "delegates.chosen" : "delegates.trust", {
 					count: delegate.principals,
 					amount: power(delegate.stake),
 				}),

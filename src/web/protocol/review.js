@@ -11,6 +11,8 @@ import { recordKey } from "./records.js";
  *	appeal?: number, general_appeal?: number, cancelled_by?: number}} Review */
 
 const REASON_APPEALED = 24;
+/** The two counts and the end of the appeal period. */
+const BEFORE_TIMELOCK_BYTES = 16;
 
 /** Decodes the record `2`.
  * @param {import("./bytes.js").Bytes} record @param {ProposalRecord} proposal @returns {Review} */
@@ -28,6 +30,17 @@ export function decodeReview(record, { state, reason_code, execute_after_ms, con
 		...general_appeal ? { general_appeal } : {},
 		...reason_code === REASON_APPEALED ? { cancelled_by: upheld } : {},
 	};
+}
+
+/** The proven end of a waiting result's timelock, and whether the ledger's time has reached it.
+ * @param {Client} client @param {number} number */
+export async function readTimelock(client, number) {
+	const { time_ms, records: [record] } = await client.state.read([recordKey("2", number)]);
+	if (!record) return null;
+	const reader = new Reader(record);
+	reader.take(BEFORE_TIMELOCK_BYTES);
+	const end_ms = Number(reader.time());
+	return end_ms ? { end_ms, hasEnded: Number(time_ms) >= end_ms } : null;
 }
 
 /** Returns no field unless the proposal is a list vote whose voting has ended.

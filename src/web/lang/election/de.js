@@ -41,7 +41,6 @@ const phrases = {
 	"elect.oneSeat": "Die integrierte Stichwahl vergibt einen Sitz.",
 	"elect.range": "Geben Sie eine ganze Zahl von 1 bis {most} ein.",
 	"elect.amount": "Geben Sie einen Betrag über 0 und bis {most} ein.",
-	"elect.decimals": "Verwenden Sie höchstens {decimals} Nachkommastellen.",
 	"elect.option": "Option {number}",
 	"elect.options": "Optionen",
 	"elect.optionAdd": "Option hinzufügen",

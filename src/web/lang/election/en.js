@@ -39,7 +39,6 @@ const phrases = {
 	"elect.oneSeat": "Instant run-off has one winner.",
 	"elect.range": "Enter a whole number from 1 to {most}.",
 	"elect.amount": "Enter an amount above 0 and up to {most}.",
-	"elect.decimals": "Use at most {decimals} decimal places.",
 	"elect.option": "Option {number}",
 	"elect.options": "Options",
 	"elect.optionAdd": "Add an option",

@@ -41,7 +41,6 @@ const phrases = {
 	"elect.oneSeat": "La segunda vuelta instantánea tiene un solo ganador.",
 	"elect.range": "Escriba un número entero de 1 a {most}.",
 	"elect.amount": "Escriba un importe mayor que 0 y de hasta {most}.",
-	"elect.decimals": "Use como máximo {decimals} decimales.",
 	"elect.option": "Opción {number}",
 	"elect.options": "Opciones",
 	"elect.optionAdd": "Añadir una opción",

@@ -41,7 +41,6 @@ const phrases = {
 	"elect.oneSeat": "Le second tour instantané n’a qu’un gagnant.",
 	"elect.range": "Saisissez un nombre entier de 1 à {most}.",
 	"elect.amount": "Saisissez un montant supérieur à 0 et d’au plus {most}.",
-	"elect.decimals": "Utilisez au plus {decimals} décimales.",
 	"elect.option": "Option {number}",
 	"elect.options": "Options",
 	"elect.optionAdd": "Ajouter une option",

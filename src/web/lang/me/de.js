@@ -19,6 +19,7 @@ const phrases = {
 	"code.show": "Meinen Code anzeigen",
 	"code.use": "Mit dem Code anmelden",
 	"code.what": "Mit diesem Code melden Sie sich auf jedem Telefon und in jedem Browser an. Halten Sie ihn geheim: Wer ihn hat, kann in Ihrem Namen abstimmen.",
+	"code.withdraws": "Damit lässt sich auch Ihre Einlage abheben.",
 	"code.wrong": "Der Code enthält einen Tippfehler.",
 	"data.readers": "Auf einer öffentlichen Website können alle all dies lesen, auch wie Sie gestimmt haben. Auf einer Website nur für Mitglieder lesen es Mitglieder, Eingeladene, Personen mit einem Amt, die Betreiber der Server und von ihnen zugelassene Personen. Wer es lesen kann, kann eine Kopie behalten. Bei einer geheimen Abstimmung ist zu lesen, dass Sie abgestimmt haben, aber nicht, wie.",
 	"data.removal": "Ihren Namen entfernen Sie unter „Ich“; nach dem Austritt kann das auch die Registerführung. In älteren Aufzeichnungen, Kopien und Texten bleibt er. Stimmen, Anträge und der Verlauf des Registers lassen sich nie entfernen.",

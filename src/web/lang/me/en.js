@@ -17,6 +17,7 @@ const phrases = {
 	"code.show": "Show my code",
 	"code.use": "Sign in with the code",
 	"code.what": "This code signs you in on any phone or browser. Keep it private: anybody who has it can vote as you.",
+	"code.withdraws": "They can also withdraw your deposit.",
 	"code.wrong": "The code has a typing error.",
 	"data.readers": "On a public site, anybody can read all of this, including how you voted. On a members-only site, it can be read by members, invited people, office holders, the operators of the servers and readers whom they admit. Every reader can keep a copy. In a secret vote, they can read that you voted, but not how.",
 	"data.removal": "You can remove your name under “Me”, or a registrar can after you leave. It remains in older records, copies and texts. Ballots, proposals and the register’s history can never be removed.",

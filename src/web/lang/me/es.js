@@ -19,6 +19,7 @@ const phrases = {
 	"code.show": "Mostrar mi código",
 	"code.use": "Entrar con el código",
 	"code.what": "Con este código entra desde cualquier teléfono o navegador. No lo comparta: quien lo tenga puede votar en su nombre.",
+	"code.withdraws": "También puede retirar su depósito.",
 	"code.wrong": "El código tiene una errata.",
 	"data.readers": "En un sitio público, cualquiera puede leer todo esto, incluido lo que usted votó. En un sitio solo para miembros, pueden leerlo los miembros, las personas invitadas, los cargos, los operadores de los servidores y los lectores que estos admitan. Cualquier lector puede guardar una copia. En una votación secreta se puede leer que usted ha votado, pero no qué.",
 	"data.removal": "Puede quitar su nombre en «Yo»; tras su baja, también un registrador. Permanece en registros, copias y textos anteriores. Los votos, las propuestas y el historial del registro nunca se pueden borrar.",

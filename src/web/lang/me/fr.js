@@ -19,6 +19,7 @@ const phrases = {
 	"code.show": "Afficher mon code",
 	"code.use": "Se connecter avec le code",
 	"code.what": "Ce code vous connecte sur tout téléphone ou navigateur. Gardez-le secret : quiconque le possède peut voter en votre nom.",
+	"code.withdraws": "Ce code permet aussi de retirer votre dépôt.",
 	"code.wrong": "Le code contient une faute de frappe.",
 	"data.readers": "Sur un site public, tout le monde peut lire tout cela, y compris vos votes. Sur un site réservé aux membres, y ont accès les membres, les personnes invitées, les titulaires d’une fonction, les exploitants des serveurs et les lecteurs qu’ils admettent. Chaque lecteur peut en garder une copie. Dans un vote secret, votre participation est lisible, mais pas votre choix.",
 	"data.removal": "Vous pouvez retirer votre nom sous « Moi » ; après votre départ, un responsable du registre le peut aussi. Il reste dans les anciens documents, copies et textes. Bulletins, propositions et historique du registre sont ineffaçables.",

@@ -108,6 +108,7 @@ const phrases = {
 	"slips.title": "Einladungen drucken",
 	"delegates.other": "Beliebiges Mitglied wählen",
 	"delegates.trust": "Vertritt {count} Mitglied mit {amount}.|Vertritt {count} Mitglieder mit {amount}.",
+	"delegates.chosen": "Von {count} Mitglied gewählt.|Von {count} Mitgliedern gewählt.",
 	"delegates.castable": "Kann für andere bis zu {amount} einsetzen.",
 };
 

@@ -106,6 +106,7 @@ const phrases = {
 	"slips.title": "Print invitations",
 	"delegates.other": "Choose any member",
 	"delegates.trust": "Represents {count} member with {amount}.|Represents {count} members with {amount}.",
+	"delegates.chosen": "Chosen by {count} member.|Chosen by {count} members.",
 	"delegates.castable": "Can cast up to {amount} for others.",
 };
 

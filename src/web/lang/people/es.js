@@ -108,6 +108,7 @@ const phrases = {
 	"slips.title": "Imprimir invitaciones",
 	"delegates.other": "Elegir a cualquier miembro",
 	"delegates.trust": "Representa a {count} miembro con {amount}.|Representa a {count} miembros con {amount}.",
+	"delegates.chosen": "Elección de {count} miembro.|Elección de {count} miembros.",
 	"delegates.castable": "Puede emitir hasta {amount} por otros.",
 };
 

@@ -108,6 +108,7 @@ const phrases = {
 	"slips.title": "Imprimer les invitations",
 	"delegates.other": "Choisir parmi tous les membres",
 	"delegates.trust": "Représente {count} membre avec {amount}.|Représente {count} membres avec {amount}.",
+	"delegates.chosen": "Choix de {count} membre.|Choix de {count} membres.",
 	"delegates.castable": "Peut exprimer jusqu’à {amount} pour autrui.",
 };
 

@@ -110,6 +110,8 @@ def as_the_public(page, net, proxies, last_url):
     page.go("#/3", "No response for")
     expect("old figures", "Height" in page.text(), False)
     page.go("#/1", "QuorumAtRisk", "Validators online: 3 of 4", "not connected")
+    page.wait_text("node3", "#margin .chips")
+    page.wait_text("1 not responding", "#brand")
     for view, text in VIEWS.items():
         page.go(f"#/1/{view}", text)
         expect(f"buttons of {view}", page.run("return document.querySelector('button')"), None)

@@ -60,7 +60,7 @@ def delegate_a_part(app, net):
     app.choose("Scope", "limited")
     app.enter("Amount in tokens", "1 500,25")
     app.press("Delegate my vote")
-    app.says("1,500.25 tokens")
+    app.says("At most 1,500.25 tokens")
     row, = run(net, "delegate", "list", "ana")
     expect("delegation", (row["target"], row["amount"]), (cho, "1500250000"))
 
@@ -247,10 +247,51 @@ def test_pages_propose(context):
         app.press("For", ".choices")
         app.refuses("Cast my vote")
         app.go(f"/details/{open_vote(net, 'ben', 'Sell the roof')}")
+        app.says("A veto is possible until the result is known")
         app.press("Veto it")
         app.enter("Reason", "It rains", "#veto")
         app.press("Veto it", "form")
         app.says("Vetoes by council members: 1", "It rains")
+        read_vetoed_vote(app, net)
+
+
+def read_late_veto(app):
+    """The form stays while the validators are signing, and disappears once they have signed."""
+    for state, words in (("signing", "at any moment"), ("certified", "the guards can still stop")):
+        app.go("/council")
+        app.lie("execution.list", f"answer.executions = [{{state: '{state}'}}]")
+        app.run("lies['proposal.get'] = (answer) => ({ ...answer, state: 'queued', execute_after_ms: '1' })")
+        app.go("/details/1")
+        app.says(words)
+        expect(f"the form for a {state} chain batch", "Veto it" in app.text("#veto"), state == "signing")
+    app.lie()
+    app.go("/")
+
+
+def read_vetoed_vote(app, net):
+    """Lists mark a vetoed vote during and after voting, and an act that was not ratified."""
+    number = open_vote(net, "ben", "Sell the garden")
+    run(net, "vote", number, "for", "--as", "ben")
+    run(net, "vote", number, "for", "--as", "ana")
+    for name in ("ben", "cho"):
+        run(net, "proposal", "veto", number, "--as", name, "--reason", "Unlawful")
+    app.go("/")
+    app.wait_text("It will not take effect", f"#vetoed #proposal-{number}")
+    expect("a trend", "Would pass" in app.text("#vetoed"), False)
+    app.go(f"/proposal/{number}")
+    app.says("It will not take effect", "Your vote counts in that case", "Cast my vote")
+    net.end_vote(number)
+    net.wait_state(number, "cancelled")
+    net.move_on(30 * DAY_S)
+    net.wait_state(net.nodes[0].rpc("council.act", act=1)["ratification"], "rejected")
+    app.go("/")
+    app.wait_text("Vetoed", f"#results #proposal-{number}")
+    app.go("/council")
+    app.wait_text("Sell the garden", "#vetoed")
+    app.wait_text("Reversed", "#act-1")
+    app.go("/?all=1&state=cancelled")
+    app.says("Sell the garden")
+    app.lacks("Sell the roof")
 
 
 def edit_without_change(app, net, kind, *actions):
@@ -272,7 +313,8 @@ def edit_without_change(app, net, kind, *actions):
 def test_pages_treasury(context):
     """A payment proposed in the browser shows the balances before and after it,
     and is executed on a real EVM chain."""
-    net = context.network(validators=1, chains=1, voters=VOTERS, params=[
+    net = context.network(validators=1, chains=1, voters=VOTERS,
+                          council="threshold=2 delayed=2 ben,cho", params=[
         *PARAMS, "treasury.delay_ms=0", "treasury.voting_ms=600000"], clock=Clock(context))
     chain, = net.chains
     open_chains(net)
@@ -286,6 +328,9 @@ def test_pages_treasury(context):
         app.enter("Recipient", FRIEND[:-1])
         app.press("Preview")
         app.says("without thousands separators")
+        for amount, words in (("0", "an amount above 0"), (f"0.{1:019}", "at most 18 decimal places")):
+            app.enter("Amount", amount)
+            app.refuses("Preview", words)
         app.enter("Amount", "1.5")
         app.press("Preview")
         app.says("incomplete or mistyped")
@@ -297,6 +342,7 @@ def test_pages_treasury(context):
         app.look("payment-ballot", "Cast my vote", "Pays 1.5 coins from the treasury")
         check_ballot(app)
         app.wait("the recipient is shown", lambda: FRIEND.lower() in app.text("#does").lower())
+        read_late_veto(app)
         vote_for(net, [1], ["cho"])
         edit_without_change(
             app, net, "technical",

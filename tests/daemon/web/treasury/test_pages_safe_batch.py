@@ -311,11 +311,22 @@ def read_other_outcomes(app: App) -> None:
             ({"state": "queued"}, {"waiting": {**DELAYED, "cause": "failure"}}, "retried for a limited time"),
             ({"state": "execution-failed", "reason": "Overtaken(3)"}, {}, "A later decision was carried out"),
             ({"state": "expired"}, {"state": "cancelled"}, "The execution was stopped"),
+            ({"state": "expired"}, {"state": "cancelled", "cause": "the guards stopped it"}, "The guards stopped this"),
             ({"state": "expired", "reason": "it may have been executed before a restore"}, {}, "was restored")):
         app.lie("execution.list", f"Object.assign(answer.executions[0], {json.dumps(batch)})")
         app.run("lies['proposal.get'] = (answer) => ({ ...answer, ...args[0] })", proposal)
         app.go("/proposal/1")
         app.says(words)
+    for reason, words in ((f"CodeChanged({BEN})", "There is no contract at"), (f"0x7e273289{7:064x}", "NFT does not exist")):
+        app.go("/")
+        app.lie("action.simulate", f"Object.assign(answer, {{ok: false, reason: '{reason}'}})")
+        app.run("lies['proposal.get'] = (answer) => ({ ...answer, state: 'queued' })")
+        app.go("/proposal/1")
+        app.says(words)
+    app.lie("proposal.list", """for (const row of answer.proposals)
+        Object.assign(row, {state: "expired", reason: "it was not executed on its chain"})""")
+    app.go("/?all=1&state=cancelled")
+    app.wait_text("Cancelled", "#proposal-1")
     app.lie()
     # Token holders make no deposits.
     app.lie("chain.status", 'Object.assign(answer[0], {frozen_since_ms: "1", deposits_refused: true})')

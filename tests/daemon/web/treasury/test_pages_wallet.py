@@ -109,7 +109,7 @@ def deposit_with_reloads(app: App, wallet: BrowserWallet) -> None:
              "no votes in the token’s other governance", "unless you link it after the deposit")
     app.lacks("cannot be linked")
     for amount, refusal in (("1,500", "without thousands separators"), ("0.5", "minimum is 1 token"),
-                            ("1.0000001", "six decimal places"), ("1501", "only 1,500.125 tokens")):
+                            ("1.0000001", "at most 6 decimal places"), ("1501", "only 1,500.125 tokens")):
         begin(app, amount, refusal)
     app.press("Maximum")
     app.press("Start the deposit")
@@ -185,6 +185,10 @@ def withdraw(app: App, wallet: BrowserWallet) -> None:
     app.net.move_on(MATURITY_S)
     reload(app, "The validators are sending the payment")
     says_when_final(app, "Paid to this address")
+    # A second device has no list of the withdrawals.
+    app.run("Object.keys(localStorage).filter((name) => name.includes('withdrawals/'))"
+            ".forEach((name) => localStorage.removeItem(name))")
+    reload(app, "Paid to this address")
     app.look("wallet-paid", "In the wallet\n1,499.125 tokens", "must keep 1 token")
 
 

@@ -152,6 +152,13 @@ def test_safe_balances_and_token_payments(context):
         net.wait_state(1, "executed", seconds=120)
         expect("paid", chain.call(listed, "balanceOf(address)(uint256)", FRIEND), 1500_250000)
         expect_in(f"  1,500.25 {symbol} ({listed})", plain(net, "treasury"))
+        app.go("/treasury")
+        app.says(f"1,500.25 {symbol}")
+        app.go("/")
+        app.lie("treasury.get", "Object.assign(answer.chains[0], {balances: [], problem: 'unreadable'})")
+        app.go("/treasury")
+        app.says(f"1,500.25 {symbol}", f"Token: {listed}")
+        app.lie()
 
         approve = chain.cast("calldata", "approve(address,uint256)", FRIEND, 1)
         submitted = net.nodes[0].cli(
