@@ -16,10 +16,11 @@ def relay(client, path, respond):
                     node.sendall(line)
                     return json.loads(responses.readline())
 
-                response = respond(json.loads(line)["method"], forward)
+                request = json.loads(line)
+                response = respond(request["method"], forward)
                 if response is None:
                     break
-                client.sendall(json.dumps(response).encode() + b"\n")
+                client.sendall(json.dumps({"id": request.get("id"), **response}).encode() + b"\n")
 
 
 def relay_unaltered(listener, path):

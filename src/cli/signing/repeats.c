@@ -172,6 +172,13 @@ static int search_payload(struct check *c, const struct payload *p)
 	return failed;
 }
 
+bool payload_is_emergency(const struct payload *payload)
+{
+	return payload->kind == PAYLOAD_COUNCIL_ACT ||
+	       (payload->kind == PAYLOAD_SUBMIT &&
+		payload->submit.type == TYPE_EMERGENCY);
+}
+
 int repeats_check(struct cli *cli, const struct payload *payload)
 {
 	struct check c = {.cli = cli};
@@ -186,9 +193,7 @@ int repeats_check(struct cli *cli, const struct payload *payload)
 		return cli_fail_code(cli, ERR_USAGE,
 				     "--pay-again needs the list that the "
 				     "refusal prints, such as 1-3@12,5");
-	c.is_emergency = payload->kind == PAYLOAD_COUNCIL_ACT ||
-			 (payload->kind == PAYLOAD_SUBMIT &&
-			  payload->submit.type == TYPE_EMERGENCY);
+	c.is_emergency = payload_is_emergency(payload);
 	failed = search_payload(&c, payload);
 	if (failed || !c.first.text[0])
 		return failed;

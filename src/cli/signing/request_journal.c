@@ -62,8 +62,12 @@ static enum err load(json_t **entry, struct request_journal *j, int flags,
 	owner_leave(previous);
 	if (j->fd < 0)
 		return file_fail(text, errno, "open", j->path);
-	if (flock(j->fd, LOCK_EX | LOCK_NB) != 0 || fstat(j->fd, &st) != 0 ||
-	    st.st_nlink == 0)
+
+	const bool is_locked = flock(j->fd, LOCK_EX | LOCK_NB) == 0;
+
+	if (!is_locked && errno != EWOULDBLOCK)
+		e = file_fail(text, errno, "lock", j->path);
+	else if (!is_locked || fstat(j->fd, &st) != 0 || st.st_nlink == 0)
 		e = err_set(text, ERR_DATA_LOCKED,
 			    "the same command is already running");
 	else
@@ -156,15 +160,22 @@ void request_journal_close(bool is_reported)
 		release(&current, is_reported && current.has_succeeded);
 }
 
+static bool is_entry_of(const json_t *entry, const char *tx)
+{
+	return strcmp(json_get_text(entry, "tx"), tx) == 0;
+}
+
+/* The lock on another request's journal would make that request fail. */
 static void forget_if_same(const char *path, const void *tx)
 {
 	struct request_journal j = {.fd = -1};
-	json_t *entry = NULL;
+	json_auto_t *seen = NULL;
+	json_auto_t *entry = NULL;
 
 	(void)snprintf(j.path, sizeof(j.path), "%s", path);
-	if (!load(&entry, &j, 0, NULL))
-		release(&j, strcmp(json_get_text(entry, "tx"), tx) == 0);
-	json_decref(entry);
+	if (!read_entry(&seen, &j, NULL) && is_entry_of(seen, tx) &&
+	    !load(&entry, &j, 0, NULL))
+		release(&j, is_entry_of(entry, tx));
 }
 
 void request_journal_forget(const struct cli *cli, const char *tx)

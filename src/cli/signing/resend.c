@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/hex.h"
+#include "cli/signing/repeats.h"
 #include "cli/signing/request_journal.h"
 #include "cli/signing/submission.h"
 #include "governance/proposals/actions.h"
@@ -91,16 +92,32 @@ static bool identify_request(struct hash *out, const struct resend *r)
 
 /* --- The transaction of an earlier run --- */
 
-enum err resend_record(const struct nonce_choice *choice, const struct hash *id,
-		       struct bytes raw, struct err_text *text)
+enum err resend_record(const struct payload *payload,
+		       const struct nonce_choice *choice, const struct hash *id,
+		       struct bytes raw, struct admin_error *error)
 {
+	struct err_text text = {""};
 	json_t *entry = json_object();
 
 	json_put(entry, "tx", json_hash(id));
 	json_put(entry, "account_index", json_u64(choice->account));
 	json_put(entry, "height", json_u64(choice->height));
 	json_put(entry, "raw", json_hex(raw.data, raw.size));
-	return request_journal_add(entry, text);
+
+	const enum err e = request_journal_add(entry, &text);
+
+	if (!e)
+		return ERR_OK;
+	request_journal_undo();
+	request_journal_close(false);
+	if (payload_is_emergency(payload))
+		return ERR_OK;
+	admin_error_set(error, e, text.text);
+	(void)snprintf(error->hint, sizeof(error->hint),
+		       "nothing was sent; to send it without a journal, add "
+		       "--nonce %" PRIu64,
+		       choice->nonce);
+	return e;
 }
 
 static enum err decode_entry(struct tx *tx, struct arena *arena,
@@ -238,14 +255,20 @@ static int resume(struct cli *cli, const struct resend *r, const json_t *entry,
 {
 	struct arena arena;
 	struct tx tx;
-	int failed;
+	int failed = CLI_EXIT_OK;
 
 	arena_init(&arena, CODEC_TX_ARENA_BYTES + LIMIT_TX_BYTES);
 
 	const enum err e = decode_entry(&tx, &arena, r->genesis, entry);
+	const bool is_outdated = e || r->now_ms > tx.valid_until_ms;
 
-	if (r->is_nonce_given && (e || r->choice->nonce != tx.nonce))
-		failed = skip_journal(e || r->now_ms > tx.valid_until_ms);
+	/* An earlier emergency must not delay the next. The search for repeated
+	 * payments still covers its calls. */
+	if (is_outdated && payload_is_emergency(r->payload) &&
+	    !r->is_nonce_given)
+		request_journal_clear();
+	else if (r->is_nonce_given && (e || r->choice->nonce != tx.nonce))
+		failed = skip_journal(is_outdated);
 	else if (e)
 		failed = fail_to_open(cli, e,
 				      "the journal of this request is corrupt");
@@ -274,5 +297,7 @@ int resend_earlier(struct cli *cli, const struct resend *r, json_t **result)
 		return resume(cli, r, entry, result);
 	if (r->is_nonce_given)
 		return skip_journal(false);
-	return e ? fail_to_open(cli, e, text.text) : CLI_EXIT_OK;
+	if (!e || payload_is_emergency(r->payload))
+		return CLI_EXIT_OK;
+	return fail_to_open(cli, e, text.text);
 }

@@ -21,8 +21,10 @@ struct resend {
  * whose outcome was not reported. Returns the exit code. With 0, *result is the
  * result of that transaction, or NULL if the caller may sign. */
 int resend_earlier(struct cli *cli, const struct resend *r, json_t **result);
-/* Record a SignedTx in that journal before it is sent. */
-enum err resend_record(const struct nonce_choice *choice, const struct hash *id,
-		       struct bytes raw, struct err_text *text) MUST_USE;
+/* Record a SignedTx in that journal before it is sent. If that fails, only an
+ * emergency continues. */
+enum err resend_record(const struct payload *payload,
+		       const struct nonce_choice *choice, const struct hash *id,
+		       struct bytes raw, struct admin_error *error) MUST_USE;
 
 #endif

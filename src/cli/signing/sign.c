@@ -464,10 +464,11 @@ static enum err attempt(struct cli *cli, const struct signer *s,
 
 	*result = NULL;
 	*sent = (struct submission){.is_unknown = false};
-	if (!e)
-		e = resend_record(&s->choice, &id, raw, &text);
 	if (e)
 		return admin_error_set(&sent->error, e, text.text);
+	e = resend_record(payload, &s->choice, &id, raw, &sent->error);
+	if (e)
+		return e;
 	e = submission_send(cli, sent, result, &s->genesis, raw);
 	if (!e)
 		request_journal_succeed();

@@ -2,6 +2,7 @@
 
 import os
 import pathlib
+import subprocess
 from typing import Any
 
 import pytest
@@ -16,6 +17,7 @@ from lib.socket_relay import relayed
 
 PAY = ["stake", "transfer", "bob_dev", "1", "--as", "alice_whale"]
 OTHER = ["stake", "transfer", "henry_dao", "1", "--as", "alice_whale"]
+BUSY = 108
 
 
 class Payer:
@@ -119,6 +121,61 @@ def test_an_unproven_outcome_signs_nothing_new(p: Payer) -> None:
     assert "--nonce" in p.node.cli(*PAY).data["error"]["hint"]
     journal.write_bytes(complete + b'{"tx":"torn')
     assert p.run(*PAY)["earlier"] and p.paid() == 1
+
+
+def test_a_busy_node_loses_no_journal(p: Payer) -> None:
+    """The retries of a busy node send the journal's bytes, and its refusal settles nothing."""
+    def busy(times: int, responds: bool) -> Any:
+        refusals = iter(range(times, 0, -1))
+
+        def respond(method: str, forward: Any) -> Any:
+            if method != "tx.submit":
+                return forward()
+            if next(refusals, 0):
+                return {"jsonrpc": "2.0", "error": {
+                    "code": BUSY, "message": "busy", "data": {"name": "busy", "retry_after_ms": 300}}}
+            response = forward()
+            return response if responds else None
+        return respond
+
+    def run(respond: Any, expect: int, *words: str) -> Any:
+        with relayed(p.node, respond) as path:
+            return p.net.cli("--socket", path, *PAY, *words, expect=expect).data
+
+    assert run(busy(99, True), 1, "--timeout", "1")["error"]["name"] == "busy"
+    assert not p.journals()
+    lost = run(busy(1, False), 2)["error"]
+    assert run(busy(1, True), 0)["tx"] == lost["tx"] and p.paid() == 1
+    lost = lose(p.net, PAY, "request lost")[1]["error"]
+    assert run(busy(99, True), 2, "--timeout", "1")["error"]["outcome"] == "unknown"
+    assert p.run(*PAY)["tx"] == lost["tx"] and p.paid() == 2
+
+
+def test_the_journal_blocks_no_emergency(p: Payer) -> None:
+    """A transfer is refused in the same cases."""
+    def on_a_full_disk(words: list[str]) -> subprocess.CompletedProcess[str]:
+        return subprocess.run(
+            ["sh", "-c", 'trap "" XFSZ; ulimit -f 0; exec "$@"', "sh",
+             os.path.join(p.net.build, "bcai-gov"), "--keys", p.net.keys, "--socket", p.node.socket,
+             *words], env={**os.environ, **p.net.clock.environment},
+            capture_output=True, text=True, check=False)
+
+    def stop(account: str) -> list[str]:
+        return ["proposal", "submit", "--as", account, "--type", "emergency", "--title", "Stop",
+                "--valid", "60"]
+
+    assert "without a journal, add --nonce 0" in on_a_full_disk(PAY).stderr and p.paid() == 0
+    assert on_a_full_disk([*PAY, "--nonce", "0"]).returncode == 0
+    assert on_a_full_disk(stop("henry_dao")).returncode == 0
+
+    assert lose(p.net, stop("alice_whale"), "response lost")[0] == 2
+    p.net.move_on(61)
+    assert p.run(*stop("alice_whale"))["proposal"] == 3
+    lose(p.net, stop("henry_dao"), "request lost")
+    (journal,) = p.journals()
+    journal.unlink()
+    journal.mkdir()
+    assert p.run(*stop("henry_dao"))["proposal"] == 4
 
 
 def test_other_commands_run_meanwhile(p: Payer) -> None:
