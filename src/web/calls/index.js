@@ -13,7 +13,7 @@ import { repeatNotices } from "./repeats.js";
 import { simulation } from "./simulation.js";
 
 export { lossConfirmation } from "./losses.js";
-export { repeatNotices } from "./repeats.js";
+export { repeatConfirmation, repeatNotices } from "./repeats.js";
 export { cancellationNotice, waitingNotice } from "./simulation.js";
 
 /** @import { Action, Chain, Effect } from "../lib/answers.js" */

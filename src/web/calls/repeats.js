@@ -22,10 +22,11 @@ function sentence({ proposal, status, option, actions }) {
 /** @param {Repeat[]} repeats */
 export const repeatNotices = (repeats) => repeats.map((each) => notice("warn", h("p", "", sentence(each))));
 
-/** @param {{title: string, type?: string, actions?: Action[]}} item @returns {Promise<(Repeat & {title: string})[]>} */
-async function repeatsOf({ title, type = "standard", actions = [] }) {
+/** @param {{title: string, type?: string, actions?: Action[], proposal?: number}} item with the number of a saved draft
+ * @returns {Promise<(Repeat & {title: string})[]>} */
+async function repeatsOf({ title, type = "standard", actions = [], proposal }) {
 	if (!actions.some((each) => isOnChain(each) || each.kind === "election")) return [];
-	const { repeats = [] } = await ask("proposal.preview", { type, actions: encodeActions(actions) });
+	const { repeats = [] } = await ask("proposal.preview", proposal ? { proposal } : { type, actions: encodeActions(actions) });
 	return repeats.filter((each) => each.actions.length).map((each) => ({ ...each, title }));
 }
 

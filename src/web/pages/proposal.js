@@ -184,20 +184,21 @@ async function authorTools(shown) {
 	)
 		return null;
 	const actions = state === "draft" ? possibleActions(shown).filter(({ chain }) => chain) : [];
-	const losses = actions.length > 0 ? await (await loadCalls()).lossConfirmation(actions) : null;
+	const calls = actions.length > 0 ? await loadCalls() : null;
+	const [repeats, losses] = await Promise.all([calls?.repeatConfirmation([shown]), calls?.lossConfirmation(actions)]);
 	return card(
 		"author",
 		t("proposal.yours"),
 		state === "draft" &&
 			form(
 				"publish",
-				[losses?.element, await depositNote()],
+				[repeats?.element, losses?.element, await depositNote()],
 				[
 					submit(t("propose.submit")),
 					linkButton(`/propose/${proposal}`, t("edit")),
 				],
 				async () => {
-					await losses?.check();
+					await Promise.all([repeats?.check(), losses?.check()]);
 					if (!(await confirmObstacle({ proposal }))) return;
 					await send({ publish: { proposal } });
 					reload(t("propose.submitted"));

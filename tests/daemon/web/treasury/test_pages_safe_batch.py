@@ -157,6 +157,9 @@ def test_corrected_file_replaces_the_earlier_one(dao: Dao) -> None:
     app.press("Preview")
     app.says("makes the same payment more than once. Actions: 4, 5.")
     app.refuses("Submit for a vote", "repeats a payment")
+    app.press("Save as draft")
+    app.says("Your proposal")
+    app.refuses("Submit for a vote", "repeats a payment")
 
 
 def test_look_alike_payments(dao: Dao) -> None:
