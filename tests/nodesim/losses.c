@@ -1,5 +1,6 @@
 #include "tests/nodesim/losses.h"
 
+#include "admin/json/json.h"
 #include "governance/authority/gap.h"
 #include "node/recovery/gap_notice.h"
 #include "node/state.h"
@@ -13,6 +14,7 @@
 #include "tests/nodesim/remote.h"
 #include "tests/nodesim/resume.h"
 #include "tests/nodesim/returns.h"
+#include "tests/nodesim/rpc_client.h"
 #include "tests/nodesim/task.h"
 #include "tests/nodesim/world.h"
 
@@ -432,13 +434,13 @@ static void check_reported_gaps(unsigned members)
 		if (!(members & host_bit(h)))
 			continue;
 
-		const struct recovery_file *f = &h->node->recovery.saved;
-		struct history_gap gap = {f->gap_from_ms, f->gap_until_ms};
+		json_auto_t *status =
+			rpc_client_get(h, "node.status", json_object());
 
-		/* A stale sign log adds a second gap. */
-		gap_notice_extend(h->node, &gap);
-		REQUIRE(gap.from_ms <= oracle.lost.from_ms &&
-				gap.until_ms >= oracle.lost.until_ms,
+		REQUIRE(json_get_number(status, "lost_from_ms") <=
+					oracle.lost.from_ms &&
+				json_get_number(status, "restored_ms") >=
+					oracle.lost.until_ms,
 			"history: the gap of %s does not cover the lost blocks",
 			h->name);
 	}
