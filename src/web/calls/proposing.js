@@ -91,10 +91,16 @@ async function addFile(file, list, status) {
 		list.add("imported", { name: file.name, actions });
 	}
 	if (!similar.length) return add();
-	return fill(status, notice("warn", h("p", "", said(t("batch.corrects", { name: file.name }))), row(
+	const question = h("p", { "data-undecided-file": true }, said(t("batch.corrects", { name: file.name })));
+	return fill(status, notice("warn", question, row(
 		similar.map(({ editor, name }) => button(said(t("batch.replace", { name })), () => add(editor))),
 		button(t("batch.keepBoth"), () => add()),
 	)));
+}
+
+/** Otherwise the proposal would pay the uncorrected file. @param {HTMLElement} form */
+export function requireImportChoice(form) {
+	if (form.querySelector("[data-undecided-file]")) throw new Mistake("refused.undecided");
 }
 
 /** @param {ActionList} list */

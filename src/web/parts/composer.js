@@ -1,5 +1,5 @@
 // The form for writing a proposal.
-import { importField } from "../calls/proposing.js";
+import { importField, requireImportChoice } from "../calls/proposing.js";
 import {
 	discussionAddress,
 	joinDiscussion,
@@ -300,6 +300,7 @@ export class Composer extends HTMLElement {
 			...this.readDates(),
 			actions: /** @type {Action[]} */ ((this.election ?? this.actions).read()),
 		};
+		requireImportChoice(this);
 		this.showMode(written.actions);
 		return { ...written, ...this.mode.read(written.actions) };
 	}

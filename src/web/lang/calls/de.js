@@ -110,6 +110,7 @@ const phrases = {
 	"refused.size": "Diese Datei ist größer als 1 MB.",
 	"refused.to": "Transaktion {row}: Die Adresse fehlt, ist 0 oder enthält einen Tippfehler.",
 	"refused.twice": "Diese Datei ist schon im Antrag.",
+	"refused.undecided": "Die letzte Datei ist noch nicht hinzugefügt. Bitte auswählen, ob sie die frühere Datei ersetzt.",
 	"refused.workbook": "Speichern Sie die Tabelle als CSV, und importieren Sie diese Datei.",
 	"refused.value": "Transaktion {row}: Der Betrag muss eine ganze Zahl in Wei sein, in Ziffern und Anführungszeichen.",
 	"repeat.actions": "Aktionen: {numbers}.",

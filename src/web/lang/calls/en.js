@@ -108,6 +108,7 @@ const phrases = {
 	"refused.size": "This file is larger than 1 MB.",
 	"refused.to": "Transaction {row}: the address is missing, zero or mistyped.",
 	"refused.twice": "This file is already in the proposal.",
+	"refused.undecided": "The last file has not been added yet. Choose whether it replaces the earlier file.",
 	"refused.workbook": "Save the spreadsheet as CSV, and import that file.",
 	"refused.value": "Transaction {row}: the value must be a whole number of wei, in digits and in quotes.",
 	"repeat.actions": "Actions: {numbers}.",

@@ -110,6 +110,7 @@ const phrases = {
 	"refused.size": "Este archivo supera 1 MB.",
 	"refused.to": "Transacción {row}: la dirección falta, es cero o está mal escrita.",
 	"refused.twice": "Este archivo ya está en la propuesta.",
+	"refused.undecided": "El último archivo aún no se ha añadido. Falta elegir si sustituye al archivo anterior.",
 	"refused.workbook": "Guarde la hoja de cálculo como CSV e importe ese archivo.",
 	"refused.value": "Transacción {row}: el importe debe ser un número entero de wei, en cifras y entre comillas.",
 	"repeat.actions": "Acciones: {numbers}.",

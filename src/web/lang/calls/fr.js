@@ -110,6 +110,7 @@ const phrases = {
 	"refused.size": "Ce fichier dépasse 1 Mo.",
 	"refused.to": "Transaction {row} : l’adresse manque, vaut zéro ou est mal saisie.",
 	"refused.twice": "Ce fichier est déjà dans la proposition.",
+	"refused.undecided": "Le dernier fichier n’a pas encore été ajouté. Choisissez s’il remplace le fichier précédent.",
 	"refused.workbook": "Enregistrez le tableau au format CSV, puis importez ce fichier.",
 	"refused.value": "Transaction {row} : le montant doit être un nombre entier de wei, en chiffres et entre guillemets.",
 	"repeat.actions": "Actions : {numbers}.",

@@ -151,6 +151,8 @@ def test_corrected_file_replaces_the_earlier_one(dao: Dao) -> None:
     for amount, choice in (30, None), (300, "Replace “Transactions Batch.json”"), (40, "Keep both"):
         dao.upload(dao.payments(PEOPLE[:2], 3_500_000) + dao.payments(PEOPLE[2:3], amount * MILLION))
         if choice:
+            app.says("may be a correction")
+            app.refuses("Preview", "Choose whether it replaces the earlier file")
             app.press(choice)
         app.says(f"totalling {amount + 7} TEST")
     app.lacks("totalling 37 TEST")
