@@ -14,6 +14,8 @@ import { field, input, tick } from "../parts/form.js";
 /** @import { Action, Chain, ChainStatus } from "../lib/answers.js" */
 /** @import { Loss } from "../lib/recipients.js" */
 
+const BALANCE_AGE_MAX_MS = 180000;
+
 /** @param {string} chain @returns {Loss} */
 const unreadable = (chain) => ({ chain, token: null, amount: null, cause: "loss.unknown" });
 
@@ -23,7 +25,8 @@ function leftInTreasury({ chain, safe }, funds) {
 	if (safe || row?.safe) return [];
 	/** @type {Loss[]} */
 	const losses = (row?.balances ?? []).map(({ token, amount }) => ({ chain, token, amount: BigInt(amount), cause: "loss.treasury" }));
-	return !funds || row?.problem ? [...losses, unreadable(chain)] : losses;
+	const isOutdated = row?.balances.some(({ read_ms }) => Number(read_ms) + BALANCE_AGE_MAX_MS < session.client.now());
+	return !funds || row?.problem || isOutdated ? [...losses, unreadable(chain)] : losses;
 }
 
 /** @param {ChainStatus} status @returns {Loss[]} */
