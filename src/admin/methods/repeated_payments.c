@@ -56,7 +56,22 @@ struct search {
 	json_t *found;
 };
 
-/* Give a token payment and the treasury's own call of transfer() one form. */
+/* sendNative() and perform() both begin with the payee and the amount. */
+static bool only_sends_coins(const struct search *s,
+			     const struct chain_call *call)
+{
+	struct reader r;
+
+	if (call->by_treasury)
+		return call->data.size == INNER_CALL_AT;
+	return call->data.size == SELECTOR_BYTES + PAYEE_AND_AMOUNT_BYTES &&
+	       evm_address_equal(&call->target,
+				 &s->chain->contracts.treasury) &&
+	       abi_begin(&r, call->data, "sendNative(address,uint256)");
+}
+
+/* Give a payment one form, whether it is a transfer, the treasury's own call of
+ * transfer(), or a call with a value and no data. */
 static struct chain_call normalised(const struct search *s,
 				    const struct chain_call *call)
 {
@@ -65,6 +80,14 @@ static struct chain_call normalised(const struct search *s,
 	const uint8_t *data = call->data.data;
 	struct chain_call out = {.data.size = PAYEE_AND_AMOUNT_BYTES};
 
+	if (only_sends_coins(s, call)) {
+		out.data = (struct bytes){data, 0};
+		memcpy(out.target.b,
+		       data + SECOND_ARGUMENT_AT - EVM_ADDRESS_BYTES,
+		       EVM_ADDRESS_BYTES);
+		memcpy(out.value.b, data + SECOND_ARGUMENT_AT, EVM_WORD_BYTES);
+		return out;
+	}
 	if (call->data.size == SECOND_ARGUMENT_AT + PAYEE_AND_AMOUNT_BYTES &&
 	    chain_call_token(&out.target, call, &s->chain->contracts)) {
 		out.data.data = data + SECOND_ARGUMENT_AT;

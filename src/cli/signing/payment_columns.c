@@ -105,8 +105,8 @@ static enum err check_cell(const struct sheet *s, size_t row, unsigned index,
 	if (is_unpayable(header, cell))
 		return sheet_fail(s, row, text,
 				  "column \"%.32s\" says \"%.32s\", so the row "
-				  "may not be payable; remove the row, or the "
-				  "column if it is",
+				  "may not be payable; remove the row, or "
+				  "remove the column to pay it",
 				  header, cell);
 	return ERR_OK;
 }

@@ -10,10 +10,14 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 /* The numbers of actions, of an election's options, or of a meeting's items. */
 #define NUMBERS_MAX 256U
 #define LIST_BYTES  ((size_t)NUMBERS_MAX * 24U)
+#define REMEDY                                                                 \
+	"remove the repeated payments, or confirm those that are intended; "   \
+	"all of them: "
 
 const struct cli_option PAYING_OPTIONS[] = {
 	OPTION_AS,    OPTION_PAY_AGAIN, OPTION_ACCEPT_LOSS,
@@ -94,21 +98,35 @@ static void write_list(char out[LIST_BYTES], const struct repetitions *r)
 struct check {
 	struct cli *cli;
 	struct repetitions confirmed, found;
-	struct err_text first; /* of those that are not confirmed */
-	bool is_emergency;     /* a failed search must not block it */
+	struct err_text first, last; /* of those that are not confirmed */
+	unsigned unconfirmed;
+	uint64_t undecided; /* an open proposal that they repeat, or 0 */
+	bool is_emergency;  /* a failed search must not block it */
 };
 
 static void take(struct check *c, const json_t *row, const char *noun,
 		 uint64_t number)
 {
 	const uint64_t proposal = json_get_number(row, "proposal");
+	struct err_text text;
 
 	add(&c->found, number, proposal);
-	if (c->first.text[0] ||
-	    (number <= NUMBERS_MAX && c->confirmed.newest[number] > proposal))
+	if (number <= NUMBERS_MAX && c->confirmed.newest[number] > proposal)
 		return;
-	(void)err_set(&c->first, ERR_REPEATED_PAYMENT, "%s %" PRIu64 " %s",
-		      noun, number, repeat_text(row).text);
+	if (strcmp(json_get_text(row, "status"), "open") == 0)
+		c->undecided = proposal;
+	(void)err_set(&text, ERR_REPEATED_PAYMENT, "%s %" PRIu64 " %s", noun,
+		      number, repeat_text(row).text);
+	if (strcmp(text.text, c->last.text) == 0)
+		return;
+	/* The hint confirms every repetition, so several are listed. */
+	if (++c->unconfirmed == 1)
+		c->first = text;
+	else if (c->unconfirmed == 2)
+		cli_note(c->cli, "%s", c->first.text);
+	if (c->unconfirmed > 1)
+		cli_note(c->cli, "%s", text.text);
+	c->last = text;
 }
 
 /* `params` is stolen. `item` is the number of a meeting's item, or 0. */
@@ -182,7 +200,7 @@ bool payload_is_emergency(const struct payload *payload)
 int repeats_check(struct cli *cli, const struct payload *payload)
 {
 	struct check c = {.cli = cli};
-	char list[LIST_BYTES] = "", hint[LIST_BYTES + ERR_TEXT_BYTES];
+	char list[LIST_BYTES] = "", hint[ERR_TEXT_BYTES];
 	const char *confirmed;
 	int failed;
 
@@ -198,9 +216,17 @@ int repeats_check(struct cli *cli, const struct payload *payload)
 	if (failed || !c.first.text[0])
 		return failed;
 	write_list(list, &c.found);
-	(void)snprintf(hint, sizeof(hint),
-		       "remove the repeated payments, or confirm those that "
-		       "are intended; all of them: --pay-again %s",
-		       list);
+	if (c.undecided)
+		cli_note(cli,
+			 "to replace proposal #%" PRIu64 ", cancel it or wait "
+			 "until it is rejected; if it passes, pay only the "
+			 "difference of a corrected amount",
+			 c.undecided);
+	/* A truncated list would confirm other payments. */
+	if (snprintf(hint, sizeof(hint), REMEDY "--pay-again %s", list) >=
+	    (int)sizeof(hint)) {
+		cli_note(cli, "--pay-again %s", list);
+		(void)snprintf(hint, sizeof(hint), REMEDY "the option above");
+	}
 	return cli_fail_with(cli, ERR_REPEATED_PAYMENT, c.first.text, hint);
 }

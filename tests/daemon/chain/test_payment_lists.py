@@ -77,6 +77,20 @@ def test_a_repeated_payment_needs_its_confirmation(context):
     first = submit(net, rows)["proposal"]
     expect_in(f"#{first}, which is not decided yet", refused(rows))
     expect_in("action 2 repeats", refused(rows, "--pay-again", f"1@{first}"))
+    # This confirmation is longer than a hint.
+    long = node.cli("proposal", "submit", "--as", "henry_dao", "--title", "Long", *32 * (
+        "--action", f"transfer {chain.id} coin {FRIEND} 1coins",
+        "--action", f"transfer {chain.id} coin {FRIEND} 7"), expect=1)
+    expect_in(f"62,63@{first},64\n", long.err)
+    expect_in("the option above", long.data["error"]["hint"])
+    # The same coins as calls without data. The refusal shows each repetition that its hint confirms.
+    calls = node.cli("proposal", "submit", "--as", "henry_dao", "--title", "Calls", "--type", "constitutional",
+                     "--action", f"treasury-call {chain.id} {FRIEND} 0x value=1coins",
+                     "--action", f"call {chain.id} {OTHER} 0x value=2coins gas=50000 code={'ab' * 32}",
+                     "--action", f"treasury-call {chain.id} {OTHER} 0x value=1coins", expect=1)
+    expect("the confirmation", calls.data["error"]["hint"].split()[-1], f"1-2@{first}")
+    expect_in(f"action 2 repeats a payment or call of proposal #{first}", calls.err)
+    expect_in(f"to replace proposal #{first}, cancel it", calls.err)
     vote_for(net, [first])
     wait_outcome(net, first)
     corrected = f"{rows}{OTHER},3,coin\n"
