@@ -26,8 +26,10 @@ export const repeatNotices = (repeats) => repeats.map((each) => notice("warn", h
  * @returns {Promise<(Repeat & {title: string})[]>} */
 async function repeatsOf({ title, type = "standard", actions = [], proposal }) {
 	if (!actions.some((each) => isOnChain(each) || each.kind === "election")) return [];
-	const { repeats = [] } = await ask("proposal.preview", proposal ? { proposal } : { type, actions: encodeActions(actions) });
-	return repeats.filter((each) => each.actions.length).map((each) => ({ ...each, title }));
+	const search = ask("proposal.preview", proposal ? { proposal } : { type, actions: encodeActions(actions) });
+	// A failed search must not block an emergency.
+	const preview = await (type === "emergency" ? search.catch(() => null) : search);
+	return (preview?.repeats ?? []).filter((each) => each.actions.length).map((each) => ({ ...each, title }));
 }
 
 /** A box for each repetition in a proposal, or in a meeting's items. `check` throws unless all are ticked. It searches

@@ -133,3 +133,31 @@ def test_app_refuses_a_draft_that_strands_funds(context: Context) -> None:
         app.refuses("Submit for a vote", "The proposal would lose funds")
         app.press("Submit for a vote")
         net.wait_state(draft, "voting")
+
+
+def test_app_checks_a_vote_that_it_repeats(context: Context) -> None:
+    """A cancelled proposal stands in for a vote whose trustees have lost the key."""
+    net, node, chain = verified_network(context)
+    pay = (*SUBMIT, "--action", f"transfer {chain.id} coin {FRIEND} 1coin")
+    node.cli(*pay, "--action", f"transfer {chain.id} coin {BURN} 2coins", "--draft", expect=0)
+    node.cli("proposal", "cancel", "1", "--as", "henry_dao", expect=0)
+    node.cli(*pay, expect=0)
+    with App(context, net) as app:
+        app.sign_in("henry_dao")
+        # The bundled app exports no form, so its modules are loaded into another document.
+        app.driver.get(f"{node.http_url}/app.js")
+        app.run("""await (await import("/lib/words.js")).loadLanguage();
+            await (await import("/lib/session.js")).refreshSession();
+            const voting = await import("/lib/voting.js");
+            await voting.loadSealed();
+            const { repeatForm } = await import("/sealed/repeat.js");
+            const main = document.createElement("main");
+            main.ariaBusy = "false";
+            main.append(await repeatForm(await voting.readProposal("1")));
+            document.body.replaceChildren(main);""")
+        app.says("I intend to pay this again", "would be lost")
+        app.driver.find_element("name", "accept-loss").send_keys("2")
+        app.refuses("Repeat this vote", "tick its box if it is intended")
+        app.click("form[name=repeat] input[type=checkbox]")
+        app.press("Repeat this vote")
+        app.wait("the new vote is shown", lambda: app.run("return location.hash === '#/proposal/3'"))
