@@ -7,11 +7,11 @@ from typing import NamedTuple
 from lib import meetings
 from lib.app import DAY_S
 from lib.basics import wait_until
-from lib.chain_network import wait_vault
+from lib.chain_network import wait_final, wait_vault
 from lib.decisions import FRIEND, OTHER
 from lib.evm import COIN
 from lib.recorded import RecordedNetwork
-from lib.restored_chain import HOLDER, stake, wait_released
+from lib.restored_chain import HOLDER, stake
 
 
 def nothing(_network: RecordedNetwork) -> None:
@@ -47,11 +47,15 @@ def pay_withdrawal_once(network: RecordedNetwork) -> None:
     assert int(stake(network)) == (1_000_000 - 2 * 20) * 10 ** 6
     refusal = node.cli("stake", "transfer", "bob_dev", "5", "--as", HOLDER, expect=1)
     assert "lost paid withdrawals" in refusal.out
+
+    def received() -> int:
+        # The recordings up to 0.6.0 pay an address that clients now take for a burn address.
+        return sum(network.chains[0].tokens(to) for to in (OTHER, f"0x{0xb0b:040x}"))
     for main in network.chains:
-        assert main.tokens(OTHER) == 0
-        wait_released(network, OTHER)
+        assert received() == 0
+        wait_final(network, "the stake is released", received)
         wait_vault(node, settled=2)
-        assert main.tokens(FRIEND) == main.tokens(OTHER) == 20 * COIN
+        assert main.tokens(FRIEND) == received() == 20 * COIN
 
 
 def close_motion(network: RecordedNetwork) -> None:
