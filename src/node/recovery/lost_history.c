@@ -27,6 +27,18 @@ static void keep_local_gap(struct node *n)
 		gap_notice_keep(n, saved_gap(n));
 }
 
+/* A notice takes gaps only in the order of their ends. */
+static void keep_known_gaps(struct node *n)
+{
+	const struct history_gap recorded =
+		gap_last(ledger_governance(n->ledger));
+
+	if (n->recovery.saved.gap_until_ms <= recorded.until_ms)
+		keep_local_gap(n);
+	gap_notice_keep(n, recorded);
+	keep_local_gap(n);
+}
+
 /* The gap begins at the last applied block. */
 static void save(struct node *n, uint64_t until_ms, bool is_local)
 {
@@ -292,7 +304,7 @@ void lost_history_on_block(struct node *n, const struct ledger_block *block)
 	const uint64_t parent_ms = ledger_last_block(n->ledger)->time_ms;
 
 	if (block->follows_gap)
-		gap_notice_keep(n, gap_last(ledger_governance(n->ledger)));
+		keep_known_gaps(n);
 	/* A quorum has abandoned the other history. */
 	if (block->follows_gap && (n->recovery.saved.conflict_height > 0 ||
 				   backup_check_shows_branch(n)))
