@@ -158,8 +158,10 @@ static void append(char *out, size_t capacity, const char *separator,
 {
 	const size_t size = strlen(out);
 
-	(void)snprintf(out + size, capacity - size, "%s%s",
-		       size ? separator : "", item);
+	/* The message has room for the first amounts only. */
+	if (snprintf(out + size, capacity - size, "%s%s", size ? separator : "",
+		     item) < 0)
+		out[size] = '\0';
 }
 
 /* Assets that do not fit into the hint are named by the next refusal. */
