@@ -282,7 +282,7 @@ def test_each_cancellation_is_notified(context: Context) -> None:
                      wait_message(hook, "DecisionDelayed", first), re.I)
     second, = propose(dao.net, [("treasury", "Again", [f"transfer {chain.id} {chain.token} {FRIEND} 4e18"])])
     expect("the warning", dao.node.rpc("proposal.preview", proposal=second)["repeats"],
-           [{"proposal": first, "status": "waiting"}])
+           [{"proposal": first, "status": "waiting", "actions": [1]}])
     expect_in(f"#{second} could still execute: its vote has not ended", dao.doctor("decision")[-1])
 
     dao.as_safe("disableModule(address,address)", f"0x{1:040x}", chain.treasury)

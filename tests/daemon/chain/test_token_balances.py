@@ -299,8 +299,8 @@ def test_an_upgrade_lifts_the_configured_supply(context: Context) -> None:
         net.wait_state(net.propose("ada"), "voting")
         expect_in("above_supply", link(net, ben, code=REFUSED).out)
         expect_in("propose power.supply=100", plain(net, "chain", "doctor", code=CHECK_FAILED))
-        expect_in("the base is not compared",
-                  node.cli("power", "verify", "1", "--endpoint", chain.url, expect=0).err)
+        expect_in("keeps no history of its supply", node.cli(
+            "power", "verify", "1", "--endpoint", chain.url, expect=CHECK_FAILED).out)
         upgrade(net)
         node.cli("power", "link", "phone", "--evm", "ben-wallet", expect=0)
         node.cli("vote", "1", "against", "--as", "phone", expect=0)

@@ -31,7 +31,8 @@ class Treasurer:
     treasurer wants, and is never derived from a response."""
 
     def __init__(self, context: Context, chance: random.Random) -> None:
-        self.net, self.node, self.chain = verified_network(context)
+        # A vote must outlast the expiries between the runs that submit its proposal.
+        self.net, self.node, self.chain = verified_network(context, "treasury.voting_ms=1800000")
         self.chain.rpc("anvil_setBalance", self.chain.treasury, hex(1000 * COIN))
         for payee in PAYEES:
             self.chain.rpc("anvil_setNonce", payee, "0x1")

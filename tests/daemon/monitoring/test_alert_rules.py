@@ -32,7 +32,7 @@ pytestmark = [pytest.mark.idle, pytest.mark.timeout(900)]
 
 BEAT = "consensus.heartbeat_ms=500"
 DAY_S = 86400
-RULES = 47  # The rules that a node evaluates itself.
+RULES = 49  # The rules that a node evaluates itself.
 
 
 def network(context, *params, settings=(), **options):
