@@ -43,9 +43,9 @@ def withdraw(net: Network, to: str) -> None:
     net.nodes[0].cli("stake", "withdraw", to, "20", "--as", HOLDER, expect=0)
 
 
-def wait_released(net: Network, to: str) -> None:
+def wait_released(net: Network, *to: str) -> None:
     net.move_on(MATURITY_S + 1)
-    wait_final(net, "the stake is released", lambda: net.chains[0].tokens(to) > 0)
+    wait_final(net, "the stake is released", lambda: any(map(net.chains[0].tokens, to)))
 
 
 def stake(net: Network) -> str:

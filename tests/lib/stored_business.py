@@ -7,11 +7,11 @@ from typing import NamedTuple
 from lib import meetings
 from lib.app import DAY_S
 from lib.basics import wait_until
-from lib.chain_network import wait_final, wait_vault
+from lib.chain_network import wait_vault
 from lib.decisions import FRIEND, OTHER
 from lib.evm import COIN
 from lib.recorded import RecordedNetwork
-from lib.restored_chain import HOLDER, stake
+from lib.restored_chain import HOLDER, stake, wait_released
 
 
 def nothing(_network: RecordedNetwork) -> None:
@@ -47,15 +47,13 @@ def pay_withdrawal_once(network: RecordedNetwork) -> None:
     assert int(stake(network)) == (1_000_000 - 2 * 20) * 10 ** 6
     refusal = node.cli("stake", "transfer", "bob_dev", "5", "--as", HOLDER, expect=1)
     assert "lost paid withdrawals" in refusal.out
-
-    def received() -> int:
-        # The recordings up to 0.6.0 pay an address that clients now take for a burn address.
-        return sum(network.chains[0].tokens(to) for to in (OTHER, f"0x{0xb0b:040x}"))
+    # The recordings up to 0.6.0 pay an address that clients now take for a burn address.
+    recipients = OTHER, f"0x{0xb0b:040x}"
     for main in network.chains:
-        assert received() == 0
-        wait_final(network, "the stake is released", received)
+        assert sum(map(main.tokens, recipients)) == 0
+        wait_released(network, *recipients)
         wait_vault(node, settled=2)
-        assert main.tokens(FRIEND) == received() == 20 * COIN
+        assert main.tokens(FRIEND) == sum(map(main.tokens, recipients)) == 20 * COIN
 
 
 def close_motion(network: RecordedNetwork) -> None:

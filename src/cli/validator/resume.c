@@ -24,9 +24,9 @@ static const char DOUBLE_SIGN[] = "A silent validator may have a vote that "
 				  "          less than a third of the weight.";
 static const char RESTORE_INSTEAD[] =
 	"To keep the later ballots, do not confirm, but restore that backup,\n"
-	"          even if a newer file exists. Find the symptom under \"A "
-	"node has\n"
-	"          returned to old data\" in doc/operations/recovery.md.";
+	"          even if a newer file exists. Find the symptom under\n"
+	"          \"A node has returned to old data\"\n"
+	"          in doc/operations/recovery.md.";
 static const char ROLLBACK[] =
 	"A rollback: blocks that this node lacks are abandoned with their\n"
 	"          ballots, and a gap is reported. To keep them, restore a "

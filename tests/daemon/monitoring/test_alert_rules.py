@@ -468,6 +468,8 @@ def ask_board(net, prometheus):
                 empty.add(panel["title"])
     if not net.cli("version", expect=0).data["commit"]:
         empty.discard("build_commit_info")
+    # The first anchor may not be finalised yet; test_anchor_history.py checks this metric.
+    empty.discard("anchor_age_seconds")
     expect("panels without data", empty, {
         "backup_last_success_timestamp_seconds", "hardware_key_failing",
         "disk_full_in_seconds", "tls_certificate_expires_in_seconds",
