@@ -200,10 +200,11 @@ def anchors_hold(net, node, folder):
         shown = net.cli("--socket", os.path.join(folder, "nobody"), "anchor",
                         "verify", path, "--genesis",
                         os.path.join(node.folder, "genesis.json"),
-                        expect=0).data
-        expect("the anchor", (shown["height"], shown["valid"],
-                              shown["validators_from"]),
-               (height, True, "genesis"))
+                        expect=6).data
+        # Only the gateway can prove that the anchor is on the main chain.
+        expect("the anchor", (shown["height"], {check["ok"] for check in shown["checks"]},
+                              shown["validators_from"], shown["error"]["name"]),
+               (height, {True}, "genesis", "not_proven"))
     return set(latest)
 
 
