@@ -129,6 +129,14 @@ static void take(struct check *c, const json_t *row, const char *noun,
 	c->last = text;
 }
 
+/* The ledger refuses an unknown draft and invalid actions, with a better
+ * message. A valid election can exceed the limit for requests. */
+static bool is_unsearchable(enum err e)
+{
+	return e == ERR_UNKNOWN_PROPOSAL || e == ERR_RPC_PARAMS ||
+	       e == ERR_RPC_TOO_LARGE;
+}
+
 /* `params` is stolen. `item` is the number of a meeting's item, or 0. */
 static int search(struct check *c, json_t *params, uint32_t item)
 {
@@ -137,9 +145,8 @@ static int search(struct check *c, json_t *params, uint32_t item)
 	struct admin_error error;
 	size_t i, k;
 
-	/* The ledger refuses to publish an unknown draft. */
 	if (cli_ask(c->cli, "proposal.preview", params, &preview, &error))
-		return c->is_emergency || error.code == ERR_UNKNOWN_PROPOSAL
+		return c->is_emergency || is_unsearchable(error.code)
 			       ? CLI_EXIT_OK
 			       : cli_fail(c->cli, &error);
 	json_array_foreach (json_object_get(preview, "repeats"), i, row) {

@@ -6,6 +6,7 @@ import { rich, t } from "../lib/words.js";
 import { link, notice } from "../parts/basics.js";
 import { tick } from "../parts/form.js";
 import { encodeActions, isOnChain } from "../protocol/actions.js";
+import { isRefusal } from "../protocol/errors.js";
 
 /** @import { Action } from "../protocol/actions.js" */
 /** @import { Phrase } from "../lib/words.js" */
@@ -27,8 +28,12 @@ export const repeatNotices = (repeats) => repeats.map((each) => notice("warn", h
 async function repeatsOf({ title, type = "standard", actions = [], proposal }) {
 	if (!actions.some((each) => isOnChain(each) || each.kind === "election")) return [];
 	const search = ask("proposal.preview", proposal ? { proposal } : { type, actions: encodeActions(actions) });
-	// A failed search must not block an emergency.
-	const preview = await (type === "emergency" ? search.catch(() => null) : search);
+	// A failed search must not block an emergency. The ledger refuses invalid actions with a better message, and a
+	// valid election can exceed the limit for requests.
+	const preview = await search.catch((error) => {
+		if (type !== "emergency" && !isRefusal(error, "invalid_params", "request_too_large")) throw error;
+		return null;
+	});
 	return (preview?.repeats ?? []).filter((each) => each.actions.length).map((each) => ({ ...each, title }));
 }
 

@@ -317,7 +317,7 @@ def test_pages_option_repeats_a_payment(context: Context) -> None:
         app.run(FILL, {"label": ["Roof", "Garden"], "cost": ["2", "2"], "to": payees})
         app.press("Preview")
         app.says(warning)
-        app.click("form[name=propose] input[type=checkbox]")
+        app.press("#2: This repeats", "form[name=propose]")
         submit(app)
         app.says("Cast my vote", warning)
         expect("warnings on the ballot", app.text("main").count(warning), 1)
