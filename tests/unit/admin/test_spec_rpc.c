@@ -229,6 +229,7 @@ static bool is_tested_with_processes(const char *name)
 		"repeats[].proposal",
 		"repeats[].status",
 		"repeats[].option",
+		"ended_withdrawals[]",
 		"repeats[].actions[]",
 		"waiting",
 		"waiting.cause",

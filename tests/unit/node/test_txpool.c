@@ -22,12 +22,14 @@
 #define ANSWERS_MAX 1024u
 #define WORKERS_MAX (1024u * 1024u)
 
+/* The clock moves only when a test steps it. */
+#define START_MS 1000000u
 static uint64_t skipped_ms;
 
 uint64_t stepped_mono_ms(void) __asm__("__wrap_clock_mono_ms");
 uint64_t stepped_mono_ms(void)
 {
-	return clock_mono_us() / 1000 + skipped_ms;
+	return START_MS + skipped_ms;
 }
 
 struct fixture {
