@@ -213,7 +213,7 @@ def propose_from_treasury_guide(site: Site, weth: str) -> None:
 
     trial = "bcai-gov proposal submit --as member --title Trial --dry-run --action"
     assert f"15000000 base units of {token}" in root.run(
-        f"{trial} 'transfer {chain.id} token {FRIEND} 15tokens'").lower()
+        f"{trial} 'transfer {chain.id} token {FRIEND} 15tokens' --pay-again 1@1").lower()
     assert "has no contract" in root.run(f"{trial} 'treasury-call {chain.id} {FRIEND} f()'", USAGE)
     assert "BCAI" not in root.run("bcai-gov treasury")
 

@@ -171,10 +171,10 @@ def test_ids_hash_browser(context):
         app.go(f"/receipt/{tx}")
         app.says(WARNING)
         app.lacks("Cellar")
-        for name, page, words in (("good", good, "Roof 8"),
-                                  ("reordered", reordered, hash_of(ids))):
+        for name, page, words, place in (("good", good, "Roof 8", "#content"),
+                                         ("reordered", reordered, "not valid", "#verdict")):
             saved = pathlib.Path(context.folder, f"{name}.html")
             saved.write_text(page, "utf-8")
             app.open(saved.as_uri())
-            app.wait_text(words, "#content")
-        expect_equal("texts that it does not name", "Roof" in app.text("#content"), False)
+            app.wait_text(words, place)
+        expect_equal("texts that it does not name", "Roof" in app.text(), False)
