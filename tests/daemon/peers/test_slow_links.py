@@ -42,7 +42,8 @@ def submit_long_text(net, name):
 
 
 def fill_a_block(net, txs):
-    """Finalise ballots in as few blocks as possible. Returns the transactions by height."""
+    """Finalise ballots in as few blocks as possible. Returns the transactions by height.
+    A validator's first blocks are smaller, until it knows its capacity."""
     net.cli("load", "--network", net.folder, "--txs", str(txs), "--in-flight", str(txs),
             "--seconds", "60", expect=0)
     node = net.nodes[0]
@@ -70,7 +71,7 @@ def test_missing_batches_are_received_once(context, link):
     joiner = Joiner(context, node)
     for name in "fast", "slow":
         joiner.join(name, [node], "--full")
-    blocks = fill_a_block(net, 14000)
+    blocks = fill_a_block(net, 20000)
     assert max(blocks.values()) > 6200
 
     def catch_up(name):
@@ -158,7 +159,7 @@ def test_an_archived_block_of_several_pieces_is_received_once(context, link):
     net = context.network(validators=1, voters=VOTERS,
                           params=[*LARGE_BLOCKS, "checkpoint.blocks=1"])
     node = net.nodes[0]
-    blocks = fill_a_block(net, 7000)
+    blocks = fill_a_block(net, 14000)
     height = max(blocks, key=blocks.get)
     joiner = Joiner(context, node)
     joiner.join_at("guest", [node], certified(node))
@@ -169,7 +170,7 @@ def test_an_archived_block_of_several_pieces_is_received_once(context, link):
         txs = wait_until("the block arrives", 90, lambda: net.cli(
             "--socket", guest.socket, "block", str(height)).data.get("txs"))
     assert len(txs) == blocks[height]
-    assert 1.5 * PIECE_BYTES < link.carried_bytes() < 300 * sum(blocks.values())
+    assert 1.5 * PIECE_BYTES < link.carried_bytes() < 300 * blocks[height]
 
 
 def test_a_peer_is_not_silent_while_its_message_arrives(context, link):
