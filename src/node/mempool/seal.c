@@ -21,6 +21,8 @@
 #define WRITE_AT_ONCE_BYTES (64u * 1024u)
 /* Full links are checked at this interval, plus a sixteenth of the wait. */
 #define LINK_CHECK_MS 2u
+/* Links are full throughout a halt, which must not delay the next batch. */
+#define WAIT_COUNTED_MS 30000u
 /* The time for which a batch shows what the links can take. */
 #define CUT_VALID_MS 2000u
 
@@ -57,6 +59,8 @@ static bool must_wait(struct seal_state *s, const struct bandwidth *links,
 {
 	if (links->is_full || (links->has_straggler && !links->is_idle)) {
 		s->full_ms = s->full_ms ? s->full_ms : now;
+		if (now - s->full_ms > WAIT_COUNTED_MS)
+			s->full_ms = now - WAIT_COUNTED_MS;
 		s->spare_until_ms = now + (now - s->full_ms) / 2;
 		s->check_ms = now + LINK_CHECK_MS + (now - s->full_ms) / 16;
 		return true;
