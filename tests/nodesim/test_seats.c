@@ -1,6 +1,6 @@
 /* Directed tests of the links that a new validator set needs. SPEC governance
  * 16.12. */
-#include "bridge/rotations.h"
+#include "bridge/signing/rotations.h"
 #include "tests/nodesim/bridge.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/growth.h"

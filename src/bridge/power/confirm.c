@@ -2,7 +2,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "bridge/contract_calls.h"
+#include "bridge/reading/contract_calls.h"
 #include "bridge/mainchain.h"
 #include "bridge/power/sites.h"
 #include "bridge/power/routes.h"

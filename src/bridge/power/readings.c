@@ -1,8 +1,8 @@
 #include "bridge/power/readings.h"
 
 #include "base/clock.h"
-#include "bridge/contract_calls.h"
-#include "bridge/endpoint_check.h"
+#include "bridge/reading/contract_calls.h"
+#include "bridge/reading/endpoint_check.h"
 #include "bridge/mainchain.h"
 #include "bridge/power/supply.h"
 #include "bridge/power/work.h"

@@ -2,7 +2,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
-#include "bridge/endpoint_check.h"
+#include "bridge/reading/endpoint_check.h"
 #include "bridge/mainchain.h"
 #include "bridge/power/routes.h"
 #include "bridge/power/work.h"

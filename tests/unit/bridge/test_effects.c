@@ -1,5 +1,5 @@
 /* What calls to our contracts change. */
-#include "bridge/effects.h"
+#include "bridge/preview/effects.h"
 
 #include "base/arena.h"
 #include "chain/contracts.h"

@@ -1,5 +1,5 @@
 /* The sum of the payer's receipts over the last 24 hours. */
-#include "bridge/spending.h"
+#include "bridge/relay/spending.h"
 
 #include "admin/admin.h"
 #include "governance/params.h"

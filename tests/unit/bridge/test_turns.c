@@ -1,5 +1,5 @@
 /* Whose turn it is to bring something to a chain. */
-#include "bridge/turns.h"
+#include "bridge/relay/turns.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -70,7 +70,7 @@ for file in open api/backend commit/apply; do
 	accepts "src/node/$file.c may open the bridge's door" \
 		src/node/$file.c '#include "bridge/bridge.h"'
 done
-for file in src/governance/b.c src/bridge/reports.c; do
+for file in src/governance/b.c src/bridge/chain_answers.c; do
 	accepts "$file may test the protocol version" $file \
 		'return version >= PROTOCOL_OFFICES;'
 done
@@ -87,7 +87,7 @@ refuses "the bridge does not declare the node" src/bridge/b.h \
 	'struct node;' 'bridge may not use struct node; extend bridge/host.h'
 accepts "the bridge uses the ledger, the EVM client and itself" src/bridge/b.c \
 	'#include "ledger/ledger.h"
-#include "bridge/relay.h"
+#include "bridge/relay/relay.h"
 #include "chain/sender.h"'
 accepts "the detectors are governance" src/governance/detectors/b.c \
 	'#include "governance/detectors/late.h"
@@ -96,8 +96,8 @@ refuses "the node does not see the bridge" src/node/b.c \
 	'#include "bridge/bridge.h"' \
 	'node may not include bridge/bridge.h'
 refuses "nobody sees what is behind the bridge's door" src/node/open.c \
-	'#include "bridge/relay.h"' \
-	'bridge/relay.h is private to src/bridge'
+	'#include "bridge/relay/relay.h"' \
+	'bridge/relay/relay.h is private to src/bridge'
 refuses "the command line does not see the bridge" src/cli/open.c \
 	'#include "bridge/bridge.h"' \
 	'cli may not include bridge/bridge.h'

@@ -1,0 +1,435 @@
+#include "bridge/checks/anchor_watch.h"
+
+#include "admin/admin.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "base/network_time.h"
+#include "base/span.h"
+#include "bridge/reading/contract_calls.h"
+#include "bridge/mainchain.h"
+#include "chain/anchor_check.h"
+#include "governance/records/retired.h"
+#include "monitor/readings.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+/* Half a minute and eight minutes with the default stagger_ms. */
+#define SOON_POLLS    16U
+#define ROUTINE_POLLS 256U
+/* chain/rpc.h does not use a failed endpoint for one second. */
+#define PAUSE_MS 1100U
+/* Two pages of retired anchors in one iteration of the event loop. */
+#define SLICE_ANCHORS ((size_t)2 * ANCHOR_PAGE_ANCHORS)
+#define SLICE_REST_MS 5U
+/* The time within which a new anchor must reach the gateway. */
+#define OVERDUE_MS	UINT64_C(3600000)
+#define REREAD_MAX_MS	UINT64_C(86400000)
+#define SAVED_BYTES_MAX ((size_t)1 << 20)
+
+struct anchor_watch {
+	struct bridge_chain *chain;
+	struct anchor_log log;
+	struct anchor_reader reader;
+	struct anchor_check check;
+	struct anchor_horizon horizon;
+	enum { WATCH_IDLE, WATCH_READ, WATCH_WAIT, WATCH_COMPARE } step;
+
+	/* Monotonic times. */
+	uint64_t resume_ms; /* of WATCH_READ */
+	uint64_t ended_ms;  /* of the last pass; 0: none */
+	uint64_t reread_ms; /* when an incomplete log is read from its start */
+	uint64_t backoff_ms;
+
+	uint64_t began_wall_ms;
+	uint64_t confirmed; /* the ledger's newest anchor when the pass began */
+	uint64_t saved;	    /* log.final in the file */
+	uint32_t page_number; /* of `page`; 0: none */
+	struct anchor_page page;
+
+	/* The result of the last pass that could read the chain. */
+	bool has_verdict;
+	enum anchor_verdict verdict;
+	struct err_text text;
+	uint64_t newest_made_ms;	   /* 0: no anchor matches */
+	uint64_t overdue, overdue_made_ms; /* a height, or 0 */
+};
+
+static bool is_watched(const struct bridge_chain *c)
+{
+	return client_is_open(c) && client_is_main(c);
+}
+
+bool anchor_watch_is_only_use(const struct bridge_chain *c)
+{
+	const struct bridge_host *host = &c->main->host;
+
+	return is_watched(c) && !config_chain_has_contracts(c->config) &&
+	       !host->is_validator(host->context);
+}
+
+/* The operator's configuration takes precedence over the checked ledger. */
+static const struct evm_address *gateway_of(const struct bridge_chain *c)
+{
+	return config_chain_has_contracts(c->config)
+		       ? &c->config->contracts.gateway
+		       : &client_state(c)->contracts.gateway;
+}
+
+/* ---- The file ---- */
+
+static enum err find_file(char path[FILE_PATH_BYTES],
+			  const struct anchor_watch *w)
+{
+	return file_path(path, w->chain->main->host.config->data_dir,
+			 "anchors.checked");
+}
+
+static void load(struct anchor_watch *w)
+{
+	char path[FILE_PATH_BYTES];
+	uint8_t *data;
+	size_t size;
+
+	if (find_file(path, w) != ERR_OK ||
+	    file_read(&data, &size, path, SAVED_BYTES_MAX, NULL) != ERR_OK)
+		return;
+	if (anchor_log_decode(&w->log, (struct bytes){data, size}))
+		w->saved = w->log.final;
+	free(data);
+}
+
+/* A missing or old file only makes the next start slower. */
+static void save(struct anchor_watch *w)
+{
+	char path[FILE_PATH_BYTES];
+	struct err_text problem = {""};
+	struct bytes data;
+
+	if (w->log.incomplete.text[0] || w->log.final == w->saved ||
+	    find_file(path, w) != ERR_OK)
+		return;
+	data = anchor_log_encode(&w->log);
+	if (data.size <= SAVED_BYTES_MAX &&
+	    file_replace(path, data.data, data.size, 0600, &problem) != ERR_OK)
+		log_warn(CHAIN, "%s", problem.text);
+	w->saved = w->log.final;
+	free((void *)data.data);
+}
+
+/* ---- The ledger ---- */
+
+static bool load_page(struct anchor_watch *w, uint32_t number)
+{
+	const struct bridge_host *host = &w->chain->main->host;
+	const struct retired_id id = {RECORD_ANCHOR_PAGE, number, 0};
+	struct governance_key key;
+	uint8_t *data;
+	size_t size;
+	enum err e;
+
+	if (w->page_number == number)
+		return true;
+	if (host->read_retired(host->context, &data, &size,
+			       retired_key(&key, id)) != ERR_OK)
+		return false;
+	e = anchor_page_read(
+		&w->page,
+		governance_anchors_summary(client_governance(w->chain), number),
+		(struct bytes){data, size});
+	free(data);
+	w->page_number = e == ERR_OK ? number : 0;
+	return e == ERR_OK;
+}
+
+static enum anchor_presence find(void *context, const struct logged_anchor *a,
+				 uint64_t *made_ms)
+{
+	struct anchor_watch *w = context;
+	const struct governance *g = client_governance(w->chain);
+	const struct chain_anchor *record = governance_anchor(g, a->height);
+	const uint32_t page = governance_anchor_page_of(g, a->height);
+
+	if (page > 0) {
+		uint32_t at;
+
+		if (!load_page(w, page))
+			return ANCHOR_UNAVAILABLE;
+		at = anchor_page_find(&w->page, a->height);
+		record = at < ANCHOR_PAGE_ANCHORS ? &w->page.anchors[at] : NULL;
+	}
+	return anchor_presence_of(
+		a, record,
+		ledger_checkpoint_height(w->chain->main->host.ledger), made_ms);
+}
+
+static uint64_t newest_confirmed(const struct governance *g)
+{
+	for (uint32_t i = governance_anchor_count(g); i-- > 0;) {
+		const struct chain_anchor *a = governance_anchor_at(g, i);
+
+		if (a->settled.outcome == CHAIN_EXECUTED)
+			return a->data.height;
+	}
+	return 0;
+}
+
+/* The oldest anchor that the ledger has made for this gateway, and that the
+ * gateway has neither stored nor superseded. Returns NULL if there is none. */
+static const struct chain_anchor *oldest_unsent(const struct anchor_watch *w)
+{
+	const struct governance *g = client_governance(w->chain);
+	const struct chain_state *state = client_state(w->chain);
+	const struct chain_anchor *oldest = NULL;
+
+	if (state->closing ||
+	    !evm_address_equal(&state->contracts.gateway, &w->log.gateway))
+		return NULL;
+	for (uint32_t i = governance_anchor_count(g); i-- > 0;) {
+		const struct chain_anchor *a = governance_anchor_at(g, i);
+
+		if (a->data.height <= w->log.last_height ||
+		    a->data.epoch < state->first_epoch)
+			break;
+		oldest = a;
+	}
+	return oldest;
+}
+
+/* ---- A pass ---- */
+
+static void end_pass(struct anchor_watch *w)
+{
+	w->step = WATCH_IDLE;
+	w->ended_ms = clock_mono_ms();
+	if (w->reader.from > 0)
+		return;
+	/* Reading all blocks again is costly, and may never succeed. */
+	w->backoff_ms =
+		w->log.incomplete.text[0] || w->reader.error
+			? (2 * w->backoff_ms) +
+				  (SOON_POLLS * client_poll_ms(w->chain))
+			: 0;
+	if (w->backoff_ms > REREAD_MAX_MS)
+		w->backoff_ms = REREAD_MAX_MS;
+	w->reread_ms = w->ended_ms + w->backoff_ms;
+}
+
+static void conclude(struct anchor_watch *w)
+{
+	const struct chain_anchor *unsent = oldest_unsent(w);
+	const enum anchor_verdict before = w->verdict;
+
+	w->verdict = anchor_check_verdict(&w->check, &w->log, &w->text);
+	if (w->verdict != before && w->verdict >= ANCHORS_NOT_PROVEN)
+		log_warn(CHAIN, "%s: %s", w->chain->name, w->text.text);
+	w->has_verdict = true;
+	w->newest_made_ms = w->check.newest_made_ms;
+	w->overdue = 0;
+	if (unsent && w->began_wall_ms > unsent->made_ms + OVERDUE_MS) {
+		w->overdue = unsent->data.height;
+		w->overdue_made_ms = unsent->made_ms;
+	}
+	anchor_log_compact(&w->log);
+	save(w);
+	end_pass(w);
+}
+
+static void compare_slice(struct anchor_watch *w)
+{
+	const struct anchor_history history = {
+		.find = find,
+		.context = w,
+		.gap = gap_last(client_governance(w->chain)),
+		.current_to = w->horizon.current_to,
+	};
+
+	if (anchor_check_step(&w->check, &w->log, &history, SLICE_ANCHORS))
+		conclude(w);
+	else
+		mainchain_look_at(w->chain->main,
+				  clock_mono_ms() + SLICE_REST_MS);
+}
+
+static void on_response(void *context, enum err e, const json_t *results,
+			const char *data, const struct err_text *text)
+{
+	struct anchor_watch *w = context;
+
+	(void)data;
+	anchor_reader_take(&w->reader, e, results, text);
+	w->step = WATCH_READ;
+	w->resume_ms = clock_mono_ms() +
+		       (anchor_reader_waits(&w->reader) ? PAUSE_MS : 0);
+	mainchain_look_at(w->chain->main, w->resume_ms);
+	if (!w->reader.is_over)
+		return;
+	anchor_reader_fini(&w->reader);
+	if (w->reader.error) {
+		end_pass(w);
+		return;
+	}
+	anchor_horizon_advance(
+		&w->horizon, w->log.final,
+		ledger_last_block(w->chain->main->host.ledger)->time_ms,
+		w->began_wall_ms);
+	w->check = (struct anchor_check){.next = 0};
+	w->step = WATCH_COMPARE;
+}
+
+static bool is_due(const struct anchor_watch *w, uint64_t now)
+{
+	const struct bridge_chain *c = w->chain;
+	const bool is_urgent =
+		w->reader.error || w->check.awaited.count > 0 ||
+		w->check.unavailable.count > 0 ||
+		w->confirmed != newest_confirmed(client_governance(c)) ||
+		(w->log.incomplete.text[0] && now >= w->reread_ms);
+	const uint64_t polls = is_urgent ? SOON_POLLS : ROUTINE_POLLS;
+
+	if (w->log.final == 0 && now < w->reread_ms)
+		return false;
+	return w->ended_ms == 0 ||
+	       now >= w->ended_ms + chain_rpc_pace(c->rpc,
+						   polls * client_poll_ms(c));
+}
+
+static void begin_pass(struct anchor_watch *w, uint64_t now)
+{
+	anchor_reader_init(&w->reader, &w->log,
+			   w->log.incomplete.text[0] && now >= w->reread_ms);
+	w->began_wall_ms = network_time_ms();
+	w->confirmed = newest_confirmed(client_governance(w->chain));
+	w->resume_ms = now;
+	w->step = WATCH_READ;
+}
+
+static struct anchor_watch *watch_new(struct bridge_chain *c)
+{
+	struct anchor_watch *w = mem_alloc(sizeof(*w));
+
+	w->chain = c;
+	w->log.gateway = *gateway_of(c);
+	w->log.genesis = c->main->host.genesis_hash;
+	w->log.finality_depth = c->config->finality_depth;
+	load(w);
+	return w;
+}
+
+void anchor_watch_free(struct anchor_watch **watch)
+{
+	struct anchor_watch *w = *watch;
+
+	if (!w)
+		return;
+	chain_rpc_forget(w->chain->rpc, w);
+	anchor_reader_fini(&w->reader);
+	anchor_log_fini(&w->log);
+	free(w);
+	*watch = NULL;
+}
+
+void anchor_watch_poll(struct bridge_chain *c)
+{
+	const uint64_t now = clock_mono_ms();
+	struct anchor_watch *w = c->anchors;
+
+	if (w && (!is_watched(c) ||
+		  !evm_address_equal(&w->log.gateway, gateway_of(c))))
+		anchor_watch_free(&c->anchors);
+	if (!is_watched(c))
+		return;
+	if (!c->anchors)
+		c->anchors = watch_new(c);
+	w = c->anchors;
+	/* Anchors arrive again, and the next pass checks that. */
+	if (w->overdue > 0 &&
+	    w->confirmed != newest_confirmed(client_governance(c)))
+		w->overdue = 0;
+	if (w->step == WATCH_IDLE && is_due(w, now))
+		begin_pass(w, now);
+	if (w->step == WATCH_READ && now >= w->resume_ms) {
+		w->step = WATCH_WAIT;
+		chain_rpc_each(c->rpc, anchor_reader_requests(&w->reader),
+			       on_response, w);
+	} else if (w->step == WATCH_COMPARE) {
+		compare_slice(w);
+	}
+}
+
+/* ---- Reports ---- */
+
+static uint64_t age_ms(uint64_t made_ms)
+{
+	return clock_span_ms(made_ms, network_time_ms());
+}
+
+/* Returns true if the description is a warning. */
+static bool describe(struct err_text *out, const struct anchor_watch *w)
+{
+	char age[SPAN_BYTES];
+
+	if (w->has_verdict && w->verdict >= ANCHORS_ACKNOWLEDGED) {
+		*out = w->text;
+		return true;
+	}
+	if (w->reader.error) {
+		err_set(out, ERR_NOT_PROVEN,
+			"not proven: cannot read the gateway's anchors: %.150s",
+			w->reader.text.text);
+		return true;
+	}
+	if (!w->has_verdict)
+		err_set(out, ERR_OK, "reading the gateway's anchors");
+	else if (w->verdict == ANCHORS_MATCH)
+		err_set(out, ERR_OK, "%.150s; the newest is %s old",
+			w->text.text,
+			span_text(age, age_ms(w->newest_made_ms)));
+	else
+		err_set(out, ERR_OK, "%s%.220s",
+			w->verdict == ANCHORS_NOT_PROVEN ? "not proven: " : "",
+			w->text.text);
+	return w->verdict == ANCHORS_NOT_PROVEN;
+}
+
+bool anchor_watch_health(struct admin_check *out, const struct bridge_chain *c)
+{
+	const struct anchor_watch *w = c->anchors;
+	struct err_text text;
+	char age[SPAN_BYTES];
+	bool is_warning;
+
+	if (!w)
+		return false;
+	*out = (struct admin_check){
+		.name = "anchors",
+		.ok = w->verdict != ANCHORS_CONTRADICTED && w->overdue == 0,
+	};
+	is_warning = describe(&text, w);
+	out->is_warning = out->ok && is_warning;
+	if (w->overdue > 0 && w->verdict != ANCHORS_CONTRADICTED)
+		err_set(&text, ERR_TIMEOUT,
+			"anchor %" PRIu64
+			" is overdue: the ledger made it %s ago, but the "
+			"gateway lacks it; run \"bcai-gov chain doctor\" on "
+			"the validators",
+			w->overdue, span_text(age, age_ms(w->overdue_made_ms)));
+	(void)snprintf(out->text, sizeof(out->text), "%s", text.text);
+	return true;
+}
+
+void anchor_watch_measure(struct readings *out, const struct bridge_chain *c)
+{
+	const struct anchor_watch *w = c->anchors;
+
+	if (!w || !w->has_verdict)
+		return;
+	if (w->verdict != ANCHORS_NOT_PROVEN)
+		readings_set(out, METRIC_ANCHOR_CONTRADICTED,
+			     w->verdict == ANCHORS_CONTRADICTED);
+	readings_set(out, METRIC_ANCHOR_OVERDUE, w->overdue > 0);
+	if (w->newest_made_ms > 0)
+		readings_set(out, METRIC_ANCHOR_AGE,
+			     (double)age_ms(w->newest_made_ms) / 1000.);
+}
