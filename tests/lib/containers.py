@@ -25,7 +25,7 @@ PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 # The bridge exists only in the test's own network namespace.
 SUBNET = "10.89.0"
 TIMEOUT_S = 120
-GUIDES = [SOURCE / f"doc/operations/{name}.md" for name in ("containers", "recovery")]
+GUIDE = SOURCE / "doc/operations/containers.md"
 
 
 class User(typing.NamedTuple):
@@ -60,7 +60,7 @@ class Image:
 
 def documented(command):
     """Return `command` after checking that the guide contains it."""
-    assert any(command in page.read_text() for page in GUIDES), f"no guide contains: {command}"
+    assert command in GUIDE.read_text(), f"the guide lacks: {command}"
     return command
 
 

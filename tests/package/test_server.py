@@ -366,7 +366,7 @@ def test_server_snapshot(providers):
         later = re.search(r"\S+\.backup", failures(system)["copy"])[0]
         shutil.copy(providers.copies / "club" / later, system.path("/root/FILE.backup"))
         system.run(stop)
-        run_confirmed(system, "recovery", f"export BCAI_GOV_DATA_DIR={DATA}\nbcai-gov restore")
+        run_confirmed(system, "site", f"export BCAI_GOV_DATA_DIR={DATA}\nbcai-gov restore")
         await_health(system)
         assert len(system.gov("vote list 1")) == 1
         providers.await_mail("ben@example.org", RESTORED)

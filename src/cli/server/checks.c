@@ -197,7 +197,7 @@ static void check_destination(const struct cli *cli, json_t *findings,
 			    "the destination has a later backup that this "
 			    "server has no record of, %s; ballots may be lost, "
 			    "or a second server runs; see \"After a provider's "
-			    "snapshot\" in operations/recovery.md",
+			    "snapshot\" in operations/site.md",
 			    later);
 	else if (strcmp(json_get_text(state, "file"), copied) != 0)
 		add_finding_warning(

@@ -175,7 +175,7 @@ void sync_why_stranded(const struct node *n, struct err_text *text)
 		verified_height(n), height + 1,
 		is_archive
 			? "follow \"A stranded archive node\" in "
-			  "doc/operations/recovery.md; keep db, which may be "
+			  "doc/operations/disk.md; keep db, which may be "
 			  "the only copy of the older blocks"
 			: "stop this node and run \"bcai-gov db wipe\" to "
 			  "start from a state snapshot; it keeps the old "

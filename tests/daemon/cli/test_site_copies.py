@@ -312,7 +312,7 @@ def test_steps_after_a_snapshot(context):
         (site.home / f"remote/{name[:8]}-2999-01-01-000000000.backup").touch()
         back_up(site)
         later = site.home / "remote" / re.search(r"\S+\.backup", site.failures("copy"))[0]
-    for line in manual("recovery", "bcai-gov restore FILE").splitlines()[:-2]:
+    for line in manual("site", "bcai-gov restore FILE").splitlines()[:-2]:
         site(*line.replace("FILE.backup", str(later)).split()[1:], "--yes")
     with site.running() as node:
         wait_for_gap(node)

@@ -16,8 +16,8 @@ from lib.page import Shell
 
 DAY_S = 86400
 
-PAGES = ["doc/operations/found.md", "doc/operations/monitoring.md", "UPGRADING.md",
-         "doc/operations/recovery.md", "doc/operations/validators.md"]
+PAGES = ["doc/operations/found.md", "doc/operations/query.md", "doc/operations/monitoring.md",
+         "UPGRADING.md", "doc/operations/recovery.md", "doc/operations/validators.md"]
 
 # Output lines with a key or hash that differs in every run and that later
 # commands may use. A match in a command's real output is paired with the first
@@ -72,8 +72,8 @@ class Days:
 @pytest.mark.slow
 @pytest.mark.operations_guide
 def test_guide_operator(context):
-    """The commands for founding, monitoring, upgrading and recovering a network
-    and for changing its validators print the output that the guides show"""
+    """The commands for founding, querying, monitoring, upgrading and recovering a
+    network and for changing its validators print the output that the guides show"""
     page = "".join((context.source / name).read_text("utf-8") for name in PAGES)
     hosts = sorted(set(re.findall(r"gov\.\w+\.example:\d+", page)))
     # Maps each address, key and hash in the pages to its value in this run.

@@ -152,7 +152,8 @@ def test_truth_abandoned_snapshot(context):
     assert int(wiped.status()["first_height"]) > validator.height()
     assert " unknown " in output(wiped, "validators")
 
-    with Remedy(guide("recovery", "If an observer returns to the abandoned blocks")) as remedy:
+    title = "If an observer returns to the abandoned blocks"
+    with Remedy(guide("../reference/lost-history", title)) as remedy:
         remedy.inspect(validator, "checkpoint", "digest")
         wiped.stop()
         remedy.run(wiped, "db wipe --yes")
@@ -263,7 +264,7 @@ def test_truth_moved_only_node(context):
     for _ in range(3):
         truth.finalise(node)
     with Remedy(guide("validators", "Move the only node"),
-                guide("recovery", "Repair a move without the ledger")) as remedy:
+                guide("validators", "Repair a move without the ledger")) as remedy:
         node.stop()
         old = move(remedy, "first")
         node.start(ready=False)
@@ -337,7 +338,7 @@ def test_truth_stranded_observers(context):
                             missing=None, cause=title, alert="NodeBehind")
     assert "wipe" not in diagnosis
     history = machine(truth, os.path.join(context.folder, "history"))
-    with Remedy(guide("recovery", title)) as remedy:
+    with Remedy(guide("disk", title)) as remedy:
         archive.stop()
         remedy.run(history, f"init --genesis {archive.folder}/genesis.json --role observer "
                             f"--bootstrap {address(validator)}")

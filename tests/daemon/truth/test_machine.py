@@ -226,7 +226,7 @@ def test_truth_full_disk(context):
         diagnosis = truth.check_down("a full disk", full, "is full")
         truth.check("a peer with a full disk", first, finalises=True, can_stop=False,
                     missing=[full], alert="QuorumAtRisk")
-        with Remedy(diagnosis, guide("recovery", "When the disk is full")) as remedy:
+        with Remedy(diagnosis, guide("disk", "When the disk is full")) as remedy:
             remedy.run(full, f"debug bundle {context.folder}/bundle.tar.gz")
             remedy.run(full, "db compact")
             assert "lower `keep`" in remedy.text

@@ -20,6 +20,7 @@ from lib.validators import epoch_of
 pytestmark = pytest.mark.idle
 
 UPGRADING = "../../UPGRADING.md"
+APPENDIX = "../reference/earlier-releases.md"
 SET_BACK_S = 120
 
 
@@ -165,7 +166,7 @@ def test_drill_upgrade_from_release(context, release):
     net = recorded_network(context, release)
     chain, node = net.chains[0], net.nodes[0]
     operator = Party(net.build, net.keys, node.folder)
-    upgrade, protect, back = Page(UPGRADING, {"KEY": "faucet"}).steps("6. Upgrade the contracts")
+    upgrade, protect, back = Page(APPENDIX, {"KEY": "faucet"}).steps("Upgrade the contracts")
     if not chain.call(chain.gateway, "lastAnchor()(uint64)"):
         anchors_go_on(net)
     before = inside(chain)
