@@ -35,6 +35,26 @@ static void add_notice(struct buffer *out, const json_t *notice)
 		     json_get_text(notice, "link"));
 }
 
+/* The formal notice of a meeting gives the subject, or else the first notice.
+ */
+static void add_subject(struct buffer *out, const json_t *notices)
+{
+	const json_t *first = json_array_get(notices, 0), *chosen = first;
+	size_t unnamed = json_array_size(notices) - 1;
+
+	for (size_t i = json_array_size(notices); i-- > 0;)
+		if (json_get_flag(json_array_get(notices, i), "convenes"))
+			chosen = json_array_get(notices, i);
+	add_heading(out, chosen);
+	if (chosen != first && json_get_flag(first, "leading")) {
+		buffer_print(out, " / ");
+		add_heading(out, first);
+		unnamed--;
+	}
+	if (unnamed > 0)
+		buffer_print(out, " (+%zu)", unnamed);
+}
+
 static json_t *take_text(struct buffer *text)
 {
 	json_t *value = json_text(text->data, text->size);
@@ -53,9 +73,7 @@ json_t *mail_compose(const struct mail_settings *settings, const json_t *row,
 	const json_t *notice;
 	size_t i;
 
-	add_heading(subject, json_array_get(notices, 0));
-	if (json_array_size(notices) > 1)
-		buffer_print(subject, " (+%zu)", json_array_size(notices) - 1);
+	add_subject(subject, notices);
 	if (name[0]) {
 		buffer_print(body, "%s", p->greeting);
 		mail_add_line(body, name);

@@ -258,6 +258,7 @@ static void add_entry(void *context, const struct atom_entry *entry)
 						     ->join_to_vote));
 	}
 	json_put_flag(notice, "urgent", is_urgent);
+	json_put_flag(notice, "convenes", strcmp(entry->kind, "meeting") == 0);
 	json_put_flag(notice, "reminder", strcmp(entry->kind, "ending") == 0);
 	json_put_flag(notice, "nomination",
 		      strcmp(entry->kind, "nominated") == 0);
@@ -337,7 +338,7 @@ static void add_joining(const struct collector *c, const json_t *row,
 			     c->suffix));
 	json_put(notice, "link", json_cstring(c->settings->url));
 	json_put_flag(notice, "urgent", c->wants_only_warnings);
-	/* Only another warning may take the subject from this notice. */
+	/* The subject always names this notice, unless it is a warning. */
 	json_put_flag(notice, "leading", !c->wants_only_warnings);
 	json_put_flag(notice, "undelayed", true);
 	json_push(c->out, notice);

@@ -22,9 +22,9 @@ enum err mail_node_member(struct mail_node *node, const char *key,
 
 /* Append the notices for `row` (lists.h), whose account is `member`. Each has
  * id, headline, title, body, details, link, created_ms, time_ms and
- * deadline_ms, and the flags hides_deadline, urgent, reminder, nomination and
- * undelayed. Notices from before `since_ms` are included only while the member
- * can act on them. */
+ * deadline_ms, and the flags hides_deadline, urgent, leading, convenes,
+ * reminder, nomination and undelayed. Notices from before `since_ms` are
+ * included only while the member can act on them. */
 enum err mail_notices(struct mail_node *node,
 		      const struct mail_settings *settings, const json_t *row,
 		      const json_t *member, uint64_t since_ms,

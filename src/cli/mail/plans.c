@@ -73,7 +73,7 @@ static bool has_leading_notice(const struct mail_plan *p)
 }
 
 /* Add the owed notices that `only` lists, or all if it is NULL. The first one
- * becomes the subject: a leading notice, or else the earliest deadline. */
+ * is a leading notice, or else has the earliest deadline. */
 static void choose(const struct mail_sender *s, struct mail_plan *p,
 		   const json_t *notices, const json_t *only)
 {

@@ -134,20 +134,27 @@ def test_spent_links_are_deleted(context: Context) -> None:
 
 @pytest.mark.slow
 def test_joining_is_the_subject(context: Context) -> None:
-    """A person whose link was misused would not open a message about a vote."""
-    club = cooperative(context)
-    link = club.invite()["link"]
+    """A person whose link was misused would not open a message about a vote. Only a meeting's notice precedes it."""
+    club = cooperative(context, params=["meeting.notice_ms=1h", "standard.delay_max_ms=1d"])
+    link, other = (club.invite()["link"] for _ in range(2))
     with MailServer(club.folder) as server:
         mailer = Mailer(club, server)
-        Desk(club, "ana").change(request(link, "eva@example.org"))
+        Desk(club, "ana").change(request(link, "eva@example.org") | request(other, "fay@example.org"))
         mailer.run("--once")
         server.take()
         club.members("accept", link, "--as", "eva", "--name", "Eva")
         club.run("proposal", "submit", "--as", "ben", "--title", "A roof")
         club.net.wait_state(1, "voting")
         mailer.run("--once")
-        message, = server.take()
+        message, = (each for each in server.take() if each.address == "eva@example.org")
         assert re.fullmatch(r"You have joined: .* \(\+1\)", message["Subject"])
+
+        club.members("accept", other, "--as", "fay", "--name", "Fay")
+        club.run("meeting", "call", "--as", "ana", "--title", "Spring", "--motion", "Fees",
+                 "--from", meetings.date_in(club.net, 2 * HOUR_S))
+        mailer.run("--once")
+        message, = (each for each in server.take() if each.address == "fay@example.org")
+        assert re.fullmatch(r"Notice of meeting: Spring / You have joined: .*", message["Subject"])
 
 
 def row(key: str, name: str, address: str) -> Rows:
