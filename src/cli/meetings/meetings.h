@@ -48,6 +48,10 @@ enum err agenda_read_window(struct cli *cli, struct payload_meeting *step,
 
 /* Print how to name a proxy, from the notice until the first item opens. */
 void voters_explain_proxies(struct cli *cli, const json_t *meeting);
+/* A response about an ended vote omits a name that was taken later: SPEC
+ * authority 1.3. Give the key in `field` that name, with a mark, for text
+ * output. Returns the exit code. */
+int voters_add_later_name(struct cli *cli, json_t *row, const char *field);
 /* Print the members who voted on the closed items, and their proxies. Returns
  * the exit code. */
 int voters_print(struct cli *cli, const json_t *agenda);

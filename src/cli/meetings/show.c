@@ -259,6 +259,8 @@ static int cmd_MEETING_MINUTES(struct cli *cli)
 	const json_t *agenda = json_object_get(meeting, "agenda");
 
 	if (!failed && is_text)
+		failed = voters_add_later_name(cli, meeting, "chair");
+	if (!failed && is_text)
 		failed = cli_emit(cli, json_incref(meeting), meeting_show);
 	for (size_t i = 0; !failed && i < json_array_size(agenda); i++)
 		failed =

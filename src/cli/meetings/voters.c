@@ -3,6 +3,7 @@
 #include "cli/meetings/meetings.h"
 
 #include "base/arena.h"
+#include "cli/core/names.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 
@@ -45,6 +46,42 @@ void voters_explain_proxies(struct cli *cli, const json_t *meeting)
 }
 
 /* ---- The minutes ---- */
+
+int voters_add_later_name(struct cli *cli, json_t *row, const char *field)
+{
+	const char *key = json_get_text(row, field);
+	char beside[NAMES_MEMBER_BYTES];
+	json_auto_t *member = NULL;
+
+	names_beside(beside, field, NULL);
+	if (!*key || *json_get_text(row, beside))
+		return CLI_EXIT_OK;
+
+	const int failed = cli_call(cli, "member.get",
+				    cli_params_text("account", key), &member);
+
+	if (*json_get_text(member, "name"))
+		json_put(row, beside,
+			 json_format("%s (name taken after the vote; key %s)",
+				     json_get_text(member, "name"),
+				     show_short(key)));
+	return failed;
+}
+
+static int add_later_names(struct cli *cli, const json_t *rows,
+			   const char *member, const char *proxy)
+{
+	int failed = CLI_EXIT_OK;
+
+	for (size_t i = 0; !failed && i < json_array_size(rows); i++) {
+		json_t *row = json_array_get(rows, i);
+
+		failed = voters_add_later_name(cli, row, member);
+		if (!failed)
+			failed = voters_add_later_name(cli, row, proxy);
+	}
+	return failed;
+}
 
 /* The number of ballots in a tally. */
 static uint64_t ballots_of(const json_t *tally)
@@ -106,6 +143,12 @@ static int read_item(struct cli *cli, json_t *items, uint64_t number)
 	failed = read_rows(cli, item, "vote.list", "votes");
 	if (!failed && carried > 0)
 		failed = read_rows(cli, item, "proposal.proxies", "proxies");
+	if (!failed)
+		failed = add_later_names(cli, json_object_get(item, "votes"),
+					 "account", "proxy");
+	if (!failed)
+		failed = add_later_names(cli, json_object_get(item, "proxies"),
+					 "principal", "holder");
 
 	const size_t votes = json_array_size(json_object_get(item, "votes"));
 	const size_t proxies =

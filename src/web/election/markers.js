@@ -27,6 +27,8 @@ import { ballotKind } from "../protocol/ballot-kind.js";
 
 /** A higher score is typed instead of chosen from a row of buttons. */
 const SCALE_MAX = 10;
+/** On a phone, a longer scale is divided evenly into two rows. */
+const NARROW_STEPS_MAX = 6;
 
 /** Text for screen readers. @param {Phrase} phrase @param {string} label */
 export const spoken = (phrase, label) =>
@@ -52,8 +54,11 @@ function scale(label, name, most) {
 		h("input", { type: "radio", name, value, checked: !value }),
 	);
 	const steps = boxes.map((box) => h("label", "", box, box.value));
+	const row = h("div", "scale", steps);
+	row.style.setProperty("--steps", `${steps.length}`);
+	row.style.setProperty("--narrow-steps", `${steps.length > NARROW_STEPS_MAX ? Math.ceil(steps.length / 2) : steps.length}`);
 	return {
-		element: h("fieldset", "", h("legend", "", said(label)), h("div", "scale", steps)),
+		element: h("fieldset", "", h("legend", "", said(label)), row),
 		get: () => boxes.findIndex((box) => box.checked),
 		set: (value) => ((boxes[value] ?? boxes[0]).checked = true),
 	};

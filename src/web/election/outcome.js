@@ -26,7 +26,7 @@ import { provenProposal } from "../protocol/proven.js";
  *	pairwise?: string[][], bounded: boolean}} Result */
 /** `result` is null without a count, and while the node lacks the rounds.
  * @typedef {{definition: Election, state: string, tally: NonNullable<Proven["tally"]>,
- *	counted: boolean, isHidden: boolean, lacksMajority: boolean, winners: number[], withdrawn: number[], tieOrder: number[],
+ *	counted: boolean, isHidden: boolean, lacksMajority: boolean, hasRunOff: boolean, winners: number[], withdrawn: number[], tieOrder: number[],
  *	unsupported: Shortfall[], payouts: Payout[],
  *	result: Result | null, time_ms: number}} Outcome */
 /** @typedef {Outcome & {result: Result}} Count */
@@ -72,6 +72,7 @@ export async function provenOutcome(shown, definition, minHeight) {
 		counted,
 		isHidden: Boolean(value.privacy),
 		lacksMajority: value.reason_code === REASON_NO_MAJORITY,
+		hasRunOff: value.reason_code === REASON_NO_MAJORITY && progress.continued_in > 0,
 		winners: progress.winners ?? [],
 		withdrawn: progress.withdrawn,
 		unsupported: progress.unsupported,

@@ -3,12 +3,25 @@ import { nodeHeight } from "../lib/checks.js";
 import { definitionOf } from "../lib/elections.js";
 import { session } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
+import { rich, t } from "../lib/words.js";
+import { quiet } from "../parts/basics.js";
 import { provenElection } from "../protocol/election-result.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
-import { contenders, scaled, votes } from "./figures.js";
+import { contenders, labelList, scaled, votes } from "./figures.js";
 import { provenOutcome } from "./outcome.js";
-import { isDrawn } from "./winners.js";
+import { hasDecisiveTie } from "./winners.js";
+
+/** The lines that name the options without a total. @param {import("./outcome.js").Outcome} outcome @param {boolean} hasTotals */
+function optionsWithoutTotal(outcome, hasTotals) {
+	const { withdrawn, unsupported } = outcome;
+	const counted = hasTotals ? [] : contenders(outcome);
+	return [
+		counted.length > 0 && quiet(rich("count.contenders", { names: labelList(outcome, counted) })),
+		withdrawn.length > 0 && quiet(rich("count.withdrawn", { names: labelList(outcome, withdrawn) })),
+		unsupported.length > 0 && quiet(t("support.leftOut"), " ", labelList(outcome, unsupported.map(({ option }) => option))),
+	];
+}
 
 /** A count in rounds has the first preferences as its totals. A pairwise count has no totals.
  * @param {import("../lib/answers.js").Proposal} shown @param {bigint} minHeight of a proof that it has ended */
@@ -24,8 +37,9 @@ export async function electionSummary(shown, minHeight) {
 	return {
 		winners: winners.map(name),
 		totals,
+		others: () => optionsWithoutTotal(outcome, Boolean(totals)),
 		isFirstRound: Boolean(figures) && !result?.totals,
-		isDrawn: winners.length > 0 && result?.rounds.some((round) => isDrawn(outcome, round)),
+		isDrawn: (winners.length > 0 || outcome.hasRunOff) && hasDecisiveTie(outcome),
 	};
 }
 

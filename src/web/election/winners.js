@@ -3,7 +3,7 @@ import { h } from "../lib/dom.js";
 import { misses } from "../lib/figures.js";
 import { rich, t, term } from "../lib/words.js";
 import { notice, quiet, said } from "../parts/basics.js";
-import { label, labelList, scaled, votes } from "./figures.js";
+import { contenders, label, labelList, scaled, votes } from "./figures.js";
 import { cost } from "./cost.js";
 import { shortfallList } from "./support.js";
 
@@ -47,7 +47,7 @@ function excludeAllWithoutVotes([round, ...later]) {
 /** Whether the tie order may have changed the winners. Equal totals among winners alone,
  * or among losers alone, affect only the order of the list, unless a loser ends the count.
  * @param {Outcome} outcome @param {Round} round */
-export function isDrawn({ definition, result }, { round, tie, option, reason }) {
+function isDrawn({ definition, result }, { round, tie, option, reason }) {
 	if (!result || tie !== "order") return false;
 	if (excludeAllWithoutVotes(result.rounds.slice(round - 1))) return false;
 	const { totals, winners } = result;
@@ -56,6 +56,22 @@ export function isDrawn({ definition, result }, { round, tie, option, reason }) 
 	const isRival = (/** @type {string} */ total, /** @type {number} */ i) =>
 		total === totals[option - 1] && !winners.includes(i + 1);
 	return winners.includes(option) && totals.some(isRival);
+}
+
+/** Whether the tie order may have chosen a winner or a candidate of the run-off. Without a majority nobody
+ * wins, so a tie between the two leaders decides nothing. @param {Outcome} outcome */
+export function hasDecisiveTie(outcome) {
+	const { result, lacksMajority, hasRunOff } = outcome;
+	if (!result || (lacksMajority && !hasRunOff)) return false;
+	if (!lacksMajority) return result.rounds.some((round) => isDrawn(outcome, round));
+	const { totals, rounds } = result;
+	const running = contenders(outcome);
+	if (totals) {
+		const [, second, third] = running.map((option) => scaled(totals[option - 1])).sort((a, b) => Number(b - a));
+		return Boolean(third) && second === third;
+	}
+	const remaining = (/** @type {number} */ at) => running.length - rounds.slice(0, at).flatMap(({ excluded }) => excluded).length;
+	return rounds.some((round, at) => remaining(at) > 2 && isDrawn(outcome, round));
 }
 
 /** @param {Outcome} outcome @param {number} option */
@@ -88,7 +104,7 @@ function remarks(outcome) {
 		withdrawn.length > 0 &&
 			quiet(rich("count.withdrawn", { names: labelList(outcome, withdrawn) })),
 		shortfallList(definition, outcome.unsupported),
-		result?.rounds.some((round) => isDrawn(outcome, round)) &&
+		hasDecisiveTie(outcome) &&
 			notice("info", h("p", "", rich(outcome.isHidden ? "count.tieHidden" : "count.tie", { names: labelList(outcome, tieOrder) }))),
 		result?.bounded && notice("warn", t("count.bounded")),
 		counted && !result && notice("warn", t("count.noRounds")),

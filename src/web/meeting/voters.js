@@ -8,7 +8,9 @@ import { KEYS_A_REQUEST } from "../protocol/state.js";
 
 /** @import { Client } from "../protocol/client.js" */
 
-/** @typedef {{account: string, name: string | null}} Person */
+/** `isLater` means that the name was taken after the member's last vote: SPEC authority 1.3.
+ * @typedef {Pick<ReturnType<typeof decodeAccount>, "account" | "name" | "name_removed" | "former_keys"> &
+ *	{index: number, isLater: boolean}} Person */
 /** The caller supplies this function. An import would split it from the script of parts/ballot-status.js,
  * and cost each returning member a request.
  * @typedef {typeof import("../protocol/closed-ballots.js").readClosed} ReadClosed */
@@ -53,8 +55,7 @@ async function readItem(client, readClosed, number, minHeight) {
 	return { pairs: [...pairs, ...proxies], endMs, isComplete: proxies.length > 0 || Boolean(minutes?.listsProxies) };
 }
 
-/** A name from after the member's last vote is omitted: SPEC authority 1.3.
- * @param {Client} client @param {Map<number, number>} lastMs the end of that vote, by account index */
+/** @param {Client} client @param {Map<number, number>} lastMs the end of that vote, by account index */
 async function readNames(client, lastMs) {
 	/** @type {Record<number, Person>} */
 	const people = {};
@@ -64,8 +65,8 @@ async function readNames(client, lastMs) {
 		for (const [i, [index, endMs]] of some.entries()) {
 			const record = records[i];
 			demand(record, "a ballot names an unknown account");
-			const { account, name, named_ms } = decodeAccount(record);
-			people[index] = { account, name: named_ms < endMs ? name : null };
+			const { account, name, name_removed, named_ms, former_keys } = decodeAccount(record);
+			people[index] = { index, account, name, name_removed, former_keys, isLater: named_ms >= endMs };
 		}
 	}
 	return people;

@@ -30,7 +30,7 @@ export async function wording({ type, description, actions, privacy }, open) {
 		"div",
 		"stack",
 		quiet(said(terms.filter(Boolean).join(" · "))),
-		prose(description),
+		description && prose(description),
 		election && !open && fold(t("elect.rules"), elections.electionRules(election)),
 		election?.office && election.options.length > 0 && quiet(t("elect.candidates")),
 		election

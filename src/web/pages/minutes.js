@@ -9,14 +9,17 @@ import { failedImport, loadPagePhrases } from "../lib/on-demand.js";
 import { fullLink } from "../lib/route.js";
 import { session } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
+import { readProposal } from "../lib/voting.js";
 import { loadPhrases, rich, t, term } from "../lib/words.js";
 import { attendanceCard } from "../meeting/attendance.js";
 import { withdrawnItem } from "../meeting/withdrawn.js";
-import { button, card, facts, notice, quiet, recordedPerson, row, said } from "../parts/basics.js";
+import { button, card, facts, notice, quiet, row, said, stateName } from "../parts/basics.js";
 import { placeText } from "../parts/meeting-card.js";
 import { countSummary, otherRound, provenVote, resultRecord, resultSummary } from "../parts/result-record.js";
-import { Refusal } from "../protocol/errors.js";
+import { personOnRecord } from "../parts/vote-minutes.js";
+import { CheckFailed, Refusal } from "../protocol/errors.js";
 import { provenMeeting, provenTerms } from "../protocol/meetings.js";
+import { provenAccount, provenProposal } from "../protocol/proven.js";
 
 /** @import { Route } from "../lib/route.js" */
 /** @import { ProvenVote } from "../parts/result-record.js" */
@@ -48,11 +51,12 @@ async function meetingVotes(number, height) {
 	const terms = await provenTerms(session.client, Number(number), height);
 	const repeated = [...terms].filter(([, { repeats }]) => repeats);
 	const { title, place, chair, chair_name, announced_ms, starts_ms, ended_ms, full_ballot, items, state } = meeting;
+	const chairsName = chair_name ?? (await provenAccount(session.client, `${chair}`)).value?.name ?? null;
 	const about = facts(
 		[t("meeting.starts"), moment(starts_ms)],
 		[term("meeting", state, term("state", state)), Boolean(ended_ms) && moment(ended_ms)],
 		[t("meeting.place"), place && placeText(place)],
-		[t("meeting.chair"), recordedPerson(`${chair}`, chair_name)],
+		[t("meeting.chair"), personOnRecord({ account: `${chair}`, name: chairsName, isLater: !chair_name })],
 		[t("meeting.announced"), Boolean(announced_ms) && moment(announced_ms)],
 	);
 	const notes = [
@@ -92,6 +96,18 @@ function overviewRow(vote) {
 	);
 }
 
+/** The notice for an item that is undecided, or that ended without a vote.
+ * @param {number} number @param {bigint} minHeight */
+async function missingResult(number, minHeight) {
+	const shown = await readProposal(number);
+	const { value } = await provenProposal(session.client, number, minHeight);
+	// Nominations can change the id until voting opens.
+	if (value?.snapshot_height && value.id !== shown.id) throw new CheckFailed("proposal", "the text differs from the ledger");
+	return notice("warn", h("p", "",
+		rich("minutes.noResult", { number, title: said(shown.title), state: stateName({ state: (value ?? shown).state }) }),
+		value?.state === "voting" && ` ${t("minutes.openUntil", { time: moment(value.voting_end_ms) })}`));
+}
+
 /** @param {HTMLElement[]} rows */
 function overview(rows) {
 	const headings = [t("minutes.item"), t("tally.result"), t("minutes.count")];
@@ -116,7 +132,7 @@ export default async function minutes({ args, query }) {
 		if (item) {
 			rows.push(item.row);
 			records.push(item.record);
-		} else omitted.push(notice("warn", t("minutes.noResult", { number })));
+		} else omitted.push(await missingResult(number, height));
 	}
 	const head = [h("h1", "", title), h("p", "", h("strong", "", said(communityName())))];
 	if (!rows.length) return [head, about, notes, omitted];

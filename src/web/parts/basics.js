@@ -62,11 +62,12 @@ export const choiceName = (choice, election) =>
  * @template {string | null} Choice @param {{choice: Choice, spoiled?: boolean}} ballot */
 export const shownChoice = ({ choice, spoiled }) => (spoiled ? "spoiled" : choice);
 
-/** @param {string | null} choice @param {unknown} [election] */
-export const choiceBadge = (choice, election) =>
-	choice
-		? badge(choice, choiceName(choice, election))
-		: badge("plain", t("choice.none"));
+/** An encrypted ballot gets no badge, which would read like its choice.
+ * @param {string | null} choice @param {unknown} [election] */
+export function choiceBadge(choice, election) {
+	if (choice === "hidden") return h("span", "quiet", t("ballot.choiceEncrypted"));
+	return choice ? badge(choice, choiceName(choice, election)) : badge("plain", t("choice.none"));
+}
 
 /** @param {Child} title @param {Child[]} children */
 export const fold = (title, ...children) =>

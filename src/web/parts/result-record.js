@@ -170,6 +170,7 @@ export function countSummary({ shown: { tally }, proven, election }) {
 	return [
 		election?.isFirstRound && quiet(t("minutes.firstRound")),
 		[...(election?.totals ?? []), ...choices].map(([name, votes]) => split(said(name), h("strong", "whole", votes))),
+		election?.others(),
 		quiet(turnoutLine(tally)),
 		spoiledLine(proven.spoiled),
 		!election && !countsHeads(tally) && quiet(countsUnit(tally)),

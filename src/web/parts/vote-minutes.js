@@ -9,18 +9,24 @@ import { CheckFailed } from "../protocol/errors.js";
 import { decodeMinutes } from "../protocol/minutes.js";
 import { provenAccount } from "../protocol/proven.js";
 import { decodeAccount, recordKey } from "../protocol/records.js";
-import { notice, quiet, quote, recordedPerson } from "./basics.js";
+import { notice, quiet, quote, recordedPerson, said } from "./basics.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 
 const ACCOUNTS_PER_REQUEST = 32;
 
-/** Omits a name that was taken after the vote: SPEC authority 1.3.
- * @param {ReturnType<typeof decodeAccount>} who @param {Proposal} shown */
-function personThen({ account, name, named_ms }, { voting_end_ms, ended_ms }) {
-	const isLater = [voting_end_ms, ended_ms].some((end) => end && named_ms >= Number(end));
-	return recordedPerson(account, isLater ? null : name);
+/** A person in the record of a vote. A name that was taken after the vote may have been another member's,
+ * so it is marked and comes with the key: SPEC authority 1.3.
+ * @param {{account: string, name: string | null, isLater?: boolean}} who */
+export function personOnRecord({ account, name, isLater }) {
+	const key = recordedPerson(account);
+	if (name) return isLater ? h("span", "", rich("minutes.laterName", { name: said(name), key })) : recordedPerson(account, name);
+	return session.oneVoteEach ? h("span", "", rich("minutes.nameless", { key })) : key;
 }
+
+/** @param {ReturnType<typeof decodeAccount>} who @param {Proposal} shown */
+const personThen = (who, { voting_end_ms, ended_ms }) =>
+	personOnRecord({ ...who, isLater: [voting_end_ms, ended_ms].some((end) => Number(end) && who.named_ms >= Number(end)) });
 
 /** Returns a function that shows any of these accounts.
  * @param {number[]} indices @param {Proposal} shown */

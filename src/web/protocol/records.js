@@ -277,6 +277,7 @@ export function decodeAccount(record) {
 		({ mature_ms: Number(reader.varint()), amount: reader.varint() }));
 	const versions = reader.varint(); // For open votes.
 	skipVarints(reader, 4n * versions);
+	const name = flags & FLAG.name ? fromUtf8(reader.short()) : null;
 	return {
 		account,
 		stake: lots.reduce((sum, lot) => sum + lot.amount, stake_mature),
@@ -284,7 +285,8 @@ export function decodeAccount(record) {
 		lots,
 		excluded: Boolean(flags & FLAG.excluded),
 		standing: nameOf(STANDINGS, 1 + (flags & FLAG.standing) / 2),
-		name: flags & FLAG.name ? fromUtf8(reader.short()) || null : null,
+		name: name || null,
+		name_removed: name === "",
 		former_keys: flags & FLAG.formerKeys ? readFormerKeys(reader) : [],
 		named_ms: flags & FLAG.name ? readNamingTime(reader, flags, versions) : 0,
 	};

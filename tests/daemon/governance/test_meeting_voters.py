@@ -1,5 +1,6 @@
 """The proxies in a meeting's notice, and the voters in its minutes, on the command line."""
 
+import os
 from typing import Any
 
 from lib import meetings
@@ -23,7 +24,7 @@ proxies:
 
 
 def test_minutes_list_voters_and_proxies(context: Context) -> None:
-    """The lists join a public and a secret item, omit an open item, and report a withheld ballot."""
+    """The lists join a public and a secret item, omit an open item, mark a later name, and report a withheld ballot."""
     net = cooperative(context, 1, "standard.voting_min_ms=1000", "meeting.notice_ms=1h", "delegation.max_proxies=2",
                       "standard.privacy=7")
     node = net.nodes[0]
@@ -43,11 +44,17 @@ def test_minutes_list_voters_and_proxies(context: Context) -> None:
     minutes = plain(net, "meeting", "minutes", "1")
     assert minutes.endswith(LISTS) and NOTICE not in minutes, minutes
 
+    run(net, "members", "name", "Cho Brandt", "--as", "cho")
+    run(net, "members", "name", "--remove", "--as", "ana")
+    os.remove(os.path.join(net.keys, "ana.key"))
+    lists = plain(net, "meeting", "minutes", "1").split("has closed:\n")[1]
+    assert "  Cho Brandt (name taken after the vote; key " in lists and "ana" not in lists, lists
+
     def withhold(answer: Any) -> Any:
         return {**answer, "votes": answer["votes"][:-1]}
     wait_proven(node)
     with Liar(net.up["nodes"][0]["http"]) as liar:
         words = "meeting", "minutes", "1", "--node", liar.url, "--genesis-hash", node.status()["genesis_hash"]
-        assert LISTS in plain(net, *words)
+        assert lists in plain(net, *words)
         liar.lies["vote.list"] = withhold
         assert "did not return all voters and proxies in #1, #2" in plain(net, *words)

@@ -108,6 +108,7 @@ const phrases = {
 	"meeting.minutes": "Protokoll drucken",
 	"meeting.minutesOf": "Protokoll: {title}",
 	"meeting.voters": "Mitglieder, die abgestimmt haben",
+	"meeting.listedName": "{name} (ungeprüfter Name aus der Mitgliederliste; Schlüssel {key})",
 	"meeting.voterCount": "{count} Mitglied hat zu mindestens einem Punkt mit Ergebnis abgestimmt.|{count} Mitglieder haben zu mindestens einem Punkt mit Ergebnis abgestimmt.",
 	"meeting.votersIncomplete": "Die Listen sind unvollständig, weil die Abstimmenden oder Vertretungen dieser Punkte nicht verfügbar oder zu zahlreich sind: {items}.",
 	"meeting.votersProven": "Namen und Vertretungen entsprechen dem Stand, den das Netzwerk unterschrieben hat. Sie zeigen nicht, wer im Saal war.",

@@ -106,6 +106,7 @@ const phrases = {
 	"meeting.minutes": "Print the minutes",
 	"meeting.minutesOf": "Minutes: {title}",
 	"meeting.voters": "Members who voted",
+	"meeting.listedName": "{name} (unverified name from the registrars’ list; key {key})",
 	"meeting.voterCount": "{count} member cast a ballot on at least one item with a result.|{count} members cast a ballot on at least one item with a result.",
 	"meeting.votersIncomplete": "The lists are incomplete, because the voters or proxies of these items are unavailable or too many: {items}.",
 	"meeting.votersProven": "The names and proxies match the record that the network has signed. They do not show who was in the room.",

@@ -108,6 +108,7 @@ const phrases = {
 	"meeting.minutes": "Imprimir el acta",
 	"meeting.minutesOf": "Acta: {title}",
 	"meeting.voters": "Miembros que votaron",
+	"meeting.listedName": "{name} (nombre sin verificar de la lista de miembros; clave {key})",
 	"meeting.voterCount": "{count} miembro votó en al menos un punto con resultado.|{count} miembros votaron en al menos un punto con resultado.",
 	"meeting.votersIncomplete": "Las listas están incompletas, porque los votantes o representantes de estos puntos no están disponibles o son demasiados: {items}.",
 	"meeting.votersProven": "Los nombres y las representaciones coinciden con el estado firmado por la red. No indican quién estaba en la sala.",

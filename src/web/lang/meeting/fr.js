@@ -108,6 +108,7 @@ const phrases = {
 	"meeting.minutes": "Imprimer le procès-verbal",
 	"meeting.minutesOf": "Procès-verbal : {title}",
 	"meeting.voters": "Membres ayant voté",
+	"meeting.listedName": "{name} (nom non vérifié, tiré de la liste des membres ; clé {key})",
 	"meeting.voterCount": "{count} membre a voté sur au moins un point ayant un résultat.|{count} membres ont voté sur au moins un point ayant un résultat.",
 	"meeting.votersIncomplete": "Les listes sont incomplètes, car les votants ou les procurations de ces points sont indisponibles ou trop nombreux : {items}.",
 	"meeting.votersProven": "Les noms et les procurations correspondent à l’état signé par le réseau. Ils n’indiquent pas qui était dans la salle.",

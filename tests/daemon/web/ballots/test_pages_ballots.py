@@ -103,6 +103,10 @@ def vote_on_several(app: App, net: Network) -> None:
     app.press("Receipt")
     app.look("election-receipt", "Counted", HOSTILE)
     app.go(f"/proposal/{score}")
+    app.resize((320, 568))
+    app.find(".scale")
+    assert app.run("return new Set([...document.querySelector('.scale').children].map((each) => each.offsetTop)).size") == 1
+    app.resize(app.size)
     app.press("4", "[data-option='2']")
     cast(score, {2: 4})
     app.says("Workshop (4 of 5)")

@@ -152,7 +152,7 @@ def check_vetoed_vote(app: App, votes: Votes) -> None:
 
 
 def check_open_vote(app: App, votes: Votes) -> None:
-    for path, words in (("/1", "no. 1 is omitted"),
+    for path, words in (("/1", "has no verified result. Status: Open. Voting is due to end"),
                         ("/1,x", "between 1 and 50"), ("/1/2", "between 1 and 50")):
         app.go(f"/minutes{path}")
         app.says(words)

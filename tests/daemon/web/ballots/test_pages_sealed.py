@@ -270,6 +270,8 @@ def replace_proxy(app: App) -> None:
     app.keys("\n")
     app.says("Your vote is recorded")
     app.lacks("Now vote for")
+    app.go("/proposal/1")
+    app.says("You voted (choice encrypted)")
 
 
 def check_secret_results(app: App) -> None:

@@ -268,7 +268,7 @@ def test_pages_meeting_session(context: Context) -> None:
         assert first[2].startswith("ben 2 ana 1 cho 1")
         assert second[1].startswith("Elected ben")
         assert floor[1] == "Decided · Advisory only Hills"
-        app.look("meeting-minutes", "no. 2 is omitted", "represented dev", "From the floor")
+        app.look("meeting-minutes", "no. 2, “Accounts”, has no verified result", "represented dev", "From the floor")
         assert app.run(VOTERS) == ["ana", "ben", "cho", "ben represented dev. No. 1, No. 3"]
         for method, change in (("state.proof", flip("answer.records[0].value")), ("proposal.get", FORGE_TEXT),
                                ("state.closed", "answer.records.shift()")):
