@@ -173,13 +173,12 @@ void sync_why_stranded(const struct node *n, struct err_text *text)
 		" but no longer serve block %" PRIu64
 		"; add a peer that stores it, or %s",
 		verified_height(n), height + 1,
-		is_archive
-			? "follow \"A stranded archive node\" in "
-			  "doc/operations/disk.md; keep db, which may be "
-			  "the only copy of the older blocks"
-			: "stop this node and run \"bcai-gov db wipe\" to "
-			  "start from a state snapshot; it keeps the old "
-			  "blocks");
+		is_archive ? "follow \"A stranded archive node\" in "
+			     "doc/operations/disk.md; keep db, which may be "
+			     "the only copy of the older blocks"
+			   : "stop this node and run \"bcai-gov db wipe\" to "
+			     "start from a state snapshot; it keeps the old "
+			     "blocks");
 }
 
 static uint64_t patience_ms(const struct node *n, enum claims_source source,
