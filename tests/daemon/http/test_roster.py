@@ -150,7 +150,7 @@ def test_joining_is_the_subject(context: Context) -> None:
         assert re.fullmatch(r"You have joined: .* \(\+1\)", message["Subject"])
 
         club.members("accept", other, "--as", "fay", "--name", "Fay")
-        club.run("meeting", "call", "--as", "ana", "--title", "Spring", "--motion", "Fees",
+        club.run("meeting", "call", "--as", "ben", "--title", "Spring", "--motion", "Fees",
                  "--from", meetings.date_in(club.net, 2 * HOUR_S))
         mailer.run("--once")
         message, = (each for each in server.take() if each.address == "fay@example.org")

@@ -32,13 +32,13 @@ def test_pages_minutes_name_everybody(context: Context) -> None:
     with App(context, net) as app:
         app.sign_in("ana")
         links = invite(app, "Eva Roth", "Fay Stein")
-        run(net, "members", "accept", links["Eva Roth"], "--as", "eva", "--name", "", "--yes")
+        run(net, "members", "accept", links["Eva Roth"].rpartition("/")[0], "--as", "eva", "--yes")
         run(net, "members", "accept", links["Fay Stein"], "--as", "fay", "--name", "Fay", "--yes")
         run(net, "meeting", "call", "--as", "ana", "--title", "Spring", "--from", meetings.date_in(net, 3600),
             "--elect", "Auditor", "--privacy", "public", "--motion", "Shed", "--motion", "Trip")
         for name in "ana", "ben", "cho", "dev":
             run(net, "office", "stand", "Auditor", "--as", name)
-        run(net, "election", "decline", 1, "--as", "dev")
+        run(net, "election", "consent", 1, "--withdraw", "--as", "dev")
         meetings.begin(net, 1)
         run(net, "meeting", "withdraw", 1, 2, "--as", "ana", "--yes")
         run(net, "meeting", "open", 1, 1, "--as", "ana")
