@@ -32,6 +32,7 @@ WEB_FILES = \
 	src/web/lib/format.js \
 	src/web/lib/hidden.js \
 	src/web/lib/holdings.js \
+	src/web/lib/former-registrar.js \
 	src/web/lib/invitations.js \
 	src/web/lib/keyring.js \
 	src/web/lib/lead.js \
@@ -113,6 +114,7 @@ WEB_FILES = \
 	src/web/people/addresses.js \
 	src/web/people/comparison.js \
 	src/web/people/contact.js \
+	src/web/people/decisions.js \
 	src/web/people/delegates.js \
 	src/web/people/directory.js \
 	src/web/people/groups.js \
@@ -127,6 +129,7 @@ WEB_FILES = \
 	src/web/people/roster.js \
 	src/web/people/slips.js \
 	src/web/people/states.js \
+	src/web/people/voiding.js \
 	src/web/lang/people/de.js \
 	src/web/lang/people/en.js \
 	src/web/lang/people/es.js \

@@ -4,6 +4,7 @@ import { access, privateSite } from "./lib/access.js";
 import { reviewBallots } from "./lib/cast-ballots.js";
 import { setOffline, watchConnection } from "./lib/connection.js";
 import { byId, fill, focusOn } from "./lib/dom.js";
+import { forgetListsWithoutAccess, forgetListsWithoutOffice } from "./lib/former-registrar.js";
 import { listen, markStale, news, stopListening, stream } from "./lib/live.js";
 import { loadPage } from "./lib/load-page.js";
 import { watchFeed } from "./lib/notify.js";
@@ -64,6 +65,7 @@ async function lock(page, refusal) {
 	privateSite.isLocked = true;
 	stopListening();
 	setOffline(false);
+	await forgetListsWithoutAccess(refusal);
 	fill(page, await lockedPage(page.route, refusal));
 	Object.assign(page, { view: undefined, hasFailed: false, isLocked: true });
 	return {};
@@ -73,6 +75,7 @@ async function lock(page, refusal) {
  * @param {Parameters<typeof refreshSession>[0]} [streamed] */
 async function loadSession(streamed) {
 	await refreshSession(streamed);
+	await forgetListsWithoutOffice();
 	const { token } = session.client;
 	if (!token) return;
 	[tokenPower.parts] = await Promise.all([

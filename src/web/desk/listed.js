@@ -3,7 +3,8 @@ import { heldInvitations } from "../lib/invitations.js";
 import { describePerson } from "../lib/people.js";
 
 /** `cells` is indexed by the column's title, and `text` describes the whole row.
- * @typedef {{label: string, link: string, text: string, cells: Map<string, string>}} Listed */
+ * @typedef {{label: string, link: string, text: string, cells: Map<string, string>,
+ *	renews?: string, isSent?: boolean}} Listed */
 
 /** By the invitation's key, in the order of the lists. @returns {Map<string, Listed>} */
 export function listedPeople() {
@@ -11,10 +12,10 @@ export function listedPeople() {
 	/** @type {string[]} */
 	let titles = [];
 	for (const [key, held] of Object.entries(heldInvitations())) {
-		const { label, link, cells, columns } = held;
+		const { label, link, cells, columns, renews, isSent } = held;
 		titles = columns ?? titles;
 		const pairs = cells ? titles.map((title, i) => /** @type {const} */ ([title, cells[i] ?? ""])) : [];
-		people.set(key, { label, link, text: describePerson(held), cells: new Map(pairs) });
+		people.set(key, { label, link, text: describePerson(held), cells: new Map(pairs), renews, isSent });
 	}
 	return people;
 }

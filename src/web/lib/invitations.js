@@ -14,8 +14,9 @@ import { nameSuffix } from "./suggested-name.js";
 /** An invitation with its row of the list. Only a list's first invitation has
  * `columns`, and a list without a header has neither `columns` nor `cells`.
  * A new link has no row of its own, but names the invitation that it `renews`.
+ * `isSent` means that the link was passed to the registrar's own mail program.
  * @typedef {{label: string, link: string, cells?: string[],
- *	columns?: string[], renews?: string}} Held */
+ *	columns?: string[], renews?: string, isSent?: boolean}} Held */
 
 /** @returns {Record<string, Held>} */
 export const heldInvitations = () => recall("invitations") ?? {};
@@ -32,6 +33,12 @@ export function forgetInvitations(accounts) {
 		if (unwanted.has(account) || unwanted.has(row.renews ?? "")) delete held[account];
 	}
 	remember("invitations", held);
+}
+
+/** @param {string} account */
+export function markSent(account) {
+	const held = heldInvitations();
+	if (held[account]) remember("invitations", { ...held, [account]: { ...held[account], isSent: true } });
 }
 
 export async function newSecret() {

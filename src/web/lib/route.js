@@ -112,7 +112,7 @@ export function currentRoute() {
 	};
 }
 
-/** @param {string} path @param {string} [told] shown once, above the page */
+/** @param {string} path @param {string | HTMLElement} [told] shown once, above the page */
 export function go(path, told) {
 	if (location.hash !== `#${path}`) history.pushState(null, "", `#${path}`);
 	reload(told);

@@ -12,11 +12,21 @@ import { field, select, tick } from "./form.js";
 const LABELS = { name: "name", first: "list.firstName", last: "list.lastName", mail: "mail.address" };
 const EXAMPLE_LETTERS = 40;
 
+/** Whether a line is another version of `earlier`, with the same cells except for one.
+ * @param {string} line @param {string} earlier */
+function isEditOf(line, earlier) {
+	const [cells, before] = [line, earlier].map((each) => each.split(/[\t;,|]/));
+	const differing = cells.flatMap((cell, i) => (cell === before[i] ? [] : i));
+	return cells.length === before.length && differing.length < Math.min(2, cells.length);
+}
+
 export class ColumnChoice {
 	/** @type {Choices} */
 	choices = {};
 	allowsHeader = true;
 	isOpen = false;
+	/** Whether choices were discarded, and none has been made since. */
+	isLost = false;
 	/** The line to which the choices belong. */
 	top = "";
 
@@ -25,12 +35,28 @@ export class ColumnChoice {
 		this.changed = changed;
 	}
 
-	/** Discards the choices if the list's first line has changed, because they
+	get hasChoices() {
+		return Object.keys(this.choices).length > 0 || !this.allowsHeader;
+	}
+
+	/** The state as JSON. */
+	get value() {
+		const { choices, allowsHeader, isLost, top } = this;
+		return { choices: { ...choices }, allowsHeader, isLost, top: this.hasChoices ? top : "" };
+	}
+
+	set value(value) {
+		Object.assign(this, value);
+	}
+
+	/** Discards the choices if the list has another first line, because they
 	 * belong to its columns.
 	 * @param {string} text */
 	follow(text) {
 		const [top] = text.trimStart().split("\n", 1);
-		if (top !== this.top) Object.assign(this, { choices: {}, allowsHeader: true, isOpen: false });
+		if (!top) return;
+		if (top !== this.top && !isEditOf(top, this.top))
+			Object.assign(this, { choices: {}, allowsHeader: true, isOpen: false, isLost: this.isLost || this.hasChoices });
 		this.top = top;
 	}
 
@@ -39,6 +65,7 @@ export class ColumnChoice {
 		control.onchange = () => {
 			take();
 			this.isOpen = true;
+			this.isLost = false;
 			this.changed();
 			/** @type {HTMLElement | null} */ (document.querySelector(`[name=${control.getAttribute("name")}]`))?.focus();
 		};
@@ -64,7 +91,7 @@ export class ColumnChoice {
 		return [
 			mayHaveHeader && tick(box, t("list.hasHeader")),
 			options.length > 1 &&
-				h("details", { id: "list-columns", open: this.isOpen || needsCheck }, h("summary", "", t("list.columns")), h("div", "stack", fields)),
+				h("details", { id: "list-columns", open: this.isOpen || this.isLost || needsCheck }, h("summary", "", t("list.columns")), h("div", "stack", fields)),
 		];
 	}
 }

@@ -16,10 +16,10 @@ import { fold, linkButton, quiet, row as buttonRow } from "../parts/basics.js";
 import { action, field, form, input, readText, submit } from "../parts/form.js";
 import { shareBox } from "../parts/share.js";
 import { isRefusal } from "../protocol/errors.js";
-import { contactForm } from "./addresses.js";
 import { forgetMembers, FORMER, WAITING } from "./directory.js";
-import { forgetRows, invitationActions } from "./links.js";
+import { contactForm, invitationActions } from "./links.js";
 import { unlockDesk } from "./roster.js";
+import { forgetRows } from "./voiding.js";
 
 /** @import { Entry } from "./directory.js" */
 

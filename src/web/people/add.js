@@ -10,17 +10,21 @@ import { ROLES } from "../lib/people-columns.js";
 import { go } from "../lib/route.js";
 import { parameters, session } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
+import { changed } from "../parts/autosave.js";
 import { fold, notice, quiet, said } from "../parts/basics.js";
 import { field, form, input, readTime, submit, textarea, tick } from "../parts/form.js";
 import { ColumnChoice } from "../parts/list-columns.js";
 import { LIST_SIZE_MAX, listFile, listProblem, noteList } from "../parts/list-input.js";
-import { compare, defaultDecisions, effectsOf, fingerprint, rosterChanges } from "./comparison.js";
+import { isMailed, mailRequest } from "./addresses.js";
+import { compare, effectsOf, fingerprint, rosterChanges } from "./comparison.js";
 import { contactOf, isLanguageTitle, mistypedMail } from "./contact.js";
+import { KeptDecisions } from "./decisions.js";
 import { forgetMembers, readDirectory } from "./directory.js";
-import { checkbox, groups } from "./groups.js";
+import { checkbox, groups, selfQuestion } from "./groups.js";
 import { leavingColumns } from "./leaving.js";
-import { rosterNotice, withdraw } from "./links.js";
+import { rosterNotice } from "./links.js";
 import { changeRoster, readRoster, unlockDesk } from "./roster.js";
+import { correctAddresses, needsNewLink, withdraw } from "./voiding.js";
 
 /** @import { Layout } from "../lib/people.js" */
 /** @import { Note } from "../lib/sheet.js" */
@@ -37,11 +41,13 @@ import { changeRoster, readRoster, unlockDesk } from "./roster.js";
 const readRegister = async (roster) =>
 	({ entries: await readDirectory(roster), stored: roster.failure ? null : roster.people, self: session.me?.account });
 
-/** @param {Layout} layout @param {Map<number, boolean>} omits whether a date in a column leaves its row out */
+/** @param {Layout} layout @param {KeptDecisions["omits"]} omits */
 function readList(layout, omits) {
 	const list = readInvitees(layout);
-	const leaving = leavingColumns(list.columns, list.people).map((column) =>
-		({ ...column, isOmitted: omits.get(column.index) ?? column.isCertain }));
+	const leaving = leavingColumns(list.columns, list.people).map((column) => {
+		const key = column.title || `${column.index + 1}`;
+		return { ...column, key, isOmitted: omits.get(key) ?? column.isCertain };
+	});
 	const gone = new Set(leaving.flatMap(({ isOmitted, dated }) => (isOmitted ? dated : [])));
 	const rows = list.people.map((person) => {
 		const cells = new Map(list.columns.map((title, i) => [title, person.cells[i] ?? ""]));
@@ -105,35 +111,40 @@ class ListField {
 	shown = h("div", { id: "list-preview", class: "stack", "data-transient": true });
 	totals = h("div", { id: "list-totals", class: "field", role: "status" });
 	button = submit(t("people.add"));
-	columns = new ColumnChoice(() => this.start());
-	decisions = defaultDecisions();
-	/** @type {Map<number, boolean>} */
-	omits = new Map();
+	columns = new ColumnChoice(() => {
+		this.update();
+		changed(this.saved);
+	});
+	decisions = new KeptDecisions();
+	/** The preview's controls come and go, so this element saves their state. */
+	saved = Object.defineProperty(h("div", { "data-saved": "decisions", hidden: true }), "value", {
+		get: () => ({ columns: this.columns.value, decisions: this.decisions.value }),
+		set: ({ columns, decisions }) => {
+			this.columns.value = columns;
+			this.decisions.value = decisions;
+			this.update();
+		},
+	});
 	/** Null for a list that is refused. @type {{list: List, comparison: Comparison, isDoubtful: boolean} | null} */
 	previewed = null;
 
-	/** @param {Register} register @param {string} delayMs of a departure */
-	constructor(register, delayMs) {
+	/** @param {Register} register @param {string} delayMs of a departure @param {boolean} canMail */
+	constructor(register, delayMs, canMail) {
+		this.canMail = canMail;
 		this.register = register;
 		this.delayMs = delayMs;
-		this.text.oninput = () => this.start();
+		this.text.oninput = () => this.update();
 		const file = listFile(t("list.file"), (content) => {
 			this.text.value = content;
 			this.text.dispatchEvent(new Event("input", { bubbles: true }));
 		}, true);
-		this.elements = [field(t("registrar.whom"), this.text, t("people.whomHint")), file, this.shown];
-	}
-
-	/** Discards the decisions, because they belong to the earlier text or columns. */
-	start() {
-		this.decisions = defaultDecisions();
-		this.omits.clear();
-		this.update();
+		this.elements = [field(t("registrar.whom"), this.text, t("people.whomHint")), file, this.saved, this.shown];
 	}
 
 	redraw = () => {
 		const name = document.activeElement?.getAttribute("name");
 		this.update();
+		changed(this.saved);
 		/** @type {HTMLElement | null} */
 		const control = this.shown.querySelector(`input[name="${name}"]`);
 		if (control) control.focus();
@@ -141,10 +152,15 @@ class ListField {
 	};
 
 	recount = () => {
+		this.showTotals();
+		changed(this.saved);
+	};
+
+	showTotals() {
 		const effects = this.effects();
 		fill(this.totals, effects && totals(effects));
 		fill(this.button, t(effects?.updated.length || effects?.removed.length ? "list.save" : "people.add"));
-	};
+	}
 
 	effects() {
 		return this.previewed && effectsOf(this.previewed.comparison, this.register, this.decisions);
@@ -152,20 +168,27 @@ class ListField {
 
 	/** @param {Layout} layout */
 	preview(layout) {
-		const list = readList(layout, this.omits);
-		const comparison = compare(list.rows, this.register, this.decisions.same);
-		const effects = effectsOf(comparison, this.register, this.decisions);
-		const doubts = doubtsOf(list, comparison, effects);
+		const { decisions, register } = this;
+		const list = readList(layout, decisions.omits);
+		decisions.follow(list.rows, register.entries);
+		const comparison = compare(list.rows, register, decisions.same);
+		const effects = effectsOf(comparison, register, decisions);
+		const lost = decisions.lost(register, effects.removed, list.leaving.map(({ key }) => key));
+		/** @type {Note[]} */
+		const doubts = [...lost.map((value) => ({ phrase: /** @type {const} */ ("list.lost"), line: 0, value })), ...doubtsOf(list, comparison, effects)];
+		const own = decisions.invites && comparison.added.length > 0 && comparison.unlistedSelf;
 		const unknown = effects.invited.length > 0 ? comparison.unknown : 0;
-		const isDoubtful = doubts.length + unknown > 0;
+		const isDoubtful = doubts.length + unknown > 0 || Boolean(own);
 		this.previewed = { list, comparison, isDoubtful };
 		return this.text.value.trim() && [
+			this.columns.isLost && notice("warn", t("list.columnsLost")),
 			...layoutNotes(layout, list),
 			...list.leaving.flatMap((column) => leavingControl(column, (omits) => {
-				this.omits.set(column.index, omits);
+				decisions.omits.set(column.key, omits);
 				this.redraw();
 			})),
 			...groups(this, comparison),
+			own && selfQuestion(this, comparison.added, own),
 			noteList("warn", doubts),
 			mistypedNotes(effects),
 			unknown > 0 && notice("warn", t("list.unknown", { count: unknown })),
@@ -188,7 +211,7 @@ class ListField {
 			this.previewed = null;
 			fill(shown, layout && columns.controls(layout, true), h("div", { role: "alert" }, listProblem(error)));
 		}
-		this.recount();
+		this.showTotals();
 	}
 
 	/** The effects that the preview shows. */
@@ -225,23 +248,40 @@ async function remove(key, entries) {
 	}
 }
 
-/** @param {ListField} control @param {number} expiresMs */
-async function save(control, expiresMs) {
+/** The rows for the site's list. A mail that waits for its invitation's approval goes to the new address.
+ * @param {Effects["invited"]} invited @param {string[]} keys of their invitations @param {Effects["updated"]} updated */
+const rowsToStore = (invited, keys, updated) => [
+	...rosterChanges({ invited, updated }, keys),
+	...updated.flatMap(({ entry, before, after }) =>
+		entry.state === "unapproved" && entry.held && isMailed(entry) && before.address !== after.address
+			? [mailRequest({ ...entry, label: after.name, contact: after })]
+			: []),
+];
+
+/** After an interruption, the comparison finds the steps that remain.
+ * @param {ListField} control @param {number} expiresMs @param {() => void} keep the list and its decisions */
+async function save(control, expiresMs, keep) {
 	const { effects: shown, invitees } = control.read();
 	const key = await unlockDesk();
 	forgetMembers();
 	// Another registrar may have acted since the preview. A retry would find its own invitations.
 	const effects = isRetry(invitees) ? shown : control.recheck(await readRegister(await readRoster()), shown);
-	const { updated, removed, later } = effects;
-	const keys = invitees.people.length > 0 ? await invite(key, invitees, expiresMs).finally(forgetMembers) : [];
-	const isStored = await changeRoster(key, rosterChanges(effects, keys)).then(() => true, () => false);
+	const { invited, updated, removed, later } = effects;
+	const keys = invited.length > 0 ? await invite(key, invitees, expiresMs).finally(forgetMembers) : [];
+	const exposed = new Set(updated.filter(({ entry, after }) => needsNewLink(entry, after.address)));
+	const rows = rowsToStore(invited, keys, updated.filter((change) => !exposed.has(change)));
+	const isStored = await changeRoster(key, rows).then(() => true, () => false);
+	const outcome = await correctAddresses(key, [...exposed], control.canMail);
 	await remove(key, removed).finally(forgetMembers);
-	go("/people", [
+	const report = [
 		t("people.added", { count: keys.length }),
 		isStored && updated.length > 0 && t("people.updated", { count: updated.length }),
 		removed.length > 0 && t("people.removed", { count: removed.length }),
+		outcome !== "saved" && t(outcome),
 		isStored ? later > 0 && t("list.later", { count: later }) : t("people.unshared"),
-	].filter(Boolean).join(" "));
+	].filter(Boolean).join(" ");
+	if (!isStored) keep();
+	go("/people", isStored ? report : notice("warn message", report));
 }
 
 /** @param {Roster} roster */
@@ -250,13 +290,13 @@ export async function addPage(roster) {
 	const [register, rules] = await Promise.all([readRegister(roster), parameters()]);
 	if (roster.isLocked && register.entries.some(({ invitation, held }) => invitation && !held))
 		return [heading, rosterNotice(roster)];
-	const control = new ListField(register, rules["register.exclude_delay_ms"].value);
+	const control = new ListField(register, rules["register.exclude_delay_ms"].value, roster.sender !== "none");
 	const until = input("until", { type: "date" });
 	const fields = [...control.elements, fold(t("people.options"), field(t("registrar.expires"), until))];
 	return [
 		heading,
 		Boolean(roster.failure) && rosterNotice(roster),
-		h("div", { class: "card", "data-touched": true, "data-tab-only": true }, form("invite", fields, control.button, () =>
-			save(control, readTime(until, session.client.now())))),
+		h("div", { class: "card", "data-touched": true, "data-tab-only": true }, form("invite", fields, control.button, ({ keep }) =>
+			save(control, readTime(until, session.client.now()), keep))),
 	];
 }

@@ -3,7 +3,7 @@ import { isMail, mailsIn } from "../lib/mail-addresses.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { t } from "../lib/words.js";
-import { action, field, form, input, readText, submit } from "../parts/form.js";
+import { action, input, readText } from "../parts/form.js";
 import { FORMER } from "./directory.js";
 import { changeRoster, unlockDesk } from "./roster.js";
 
@@ -40,16 +40,6 @@ export const mailRequest = ({ account, row, label, contact, held }, address) => 
 	seed: held?.link.match(/#\/join\/(\w+)/)?.[1],
 	send: true,
 }];
-
-/** Changes the address without mailing a link. @param {Entry} entry */
-export function contactForm(entry) {
-	const control = addressInput(entry);
-	return form("address", field(t("mail.address"), control), submit(t("save"), ""), async () => {
-		const contact = { name: entry.label, ...entry.contact, address: readAddress(control, false) };
-		await changeRoster(await unlockDesk(), [rowOf(entry, contact)]);
-		reload(t("saved"));
-	});
-}
 
 /** The step for addresses that only this device has. @param {Entry[]} entries @param {Roster} roster */
 export function shareAddresses(entries, { people, isLocked, failure }) {

@@ -17,10 +17,6 @@ import { FORMER, WAITING } from "./states.js";
 /** One act has at most this many invitations. */
 export const INVITATIONS_MAX = 1000;
 
-/** @returns {Decisions} */
-export const defaultDecisions = () =>
-	({ invites: true, updates: true, readmits: false, removes: new Set(), same: new Map() });
-
 /** An empty cell deletes nothing, because a list may lack the column.
  * @param {Contact} known @param {Row} row @returns {Contact} */
 const merged = (known, { name, contact }) => ({
@@ -33,8 +29,8 @@ const merged = (known, { name, contact }) => ({
 const isSame = (a, b) => a.name === b.name && a.address === b.address && a.language === b.language;
 
 /** @param {Entry} entry @param {Register} register */
-export const isRemovable = ({ account, state, isLeaving }, { self }) =>
-	["member", "invited", "expired"].includes(state) && !isLeaving && account !== self;
+export const isRemovable = ({ account, state, endingAct }, { self }) =>
+	["member", "invited", "expired"].includes(state) && !endingAct && account !== self;
 
 /** Whether a row could be this person without matching.
  * @param {Entry} entry */
@@ -47,6 +43,7 @@ const appearance = ({ label, contact }) => `${nameKey(contact?.name ?? label)}\n
 /** Puts each row of a present person into one of `added`, `changed`, `unchanged` and `former`.
  * `missing` has the named people in the register whom no such row is paired with. `twins` has those
  * of them with a listed person's name and address, because either of the two could be the one who is missing.
+ * `returning` has the listed people whose removal is pending. `unlistedSelf` is the registrar, if a new row may be theirs.
  * @template {Row} R @param {R[]} rows @param {Register} register @param {Decisions["same"]} same */
 export function compare(rows, { entries, stored, self }, same) {
 	const { pairs, ambiguous, guessed } = pairRows(rows, entries, same);
@@ -68,6 +65,9 @@ export function compare(rows, { entries, stored, self }, same) {
 	const listed = new Set(known.map(({ entry }) => entry));
 	const others = entries.filter((entry) => !listed.has(entry));
 	const missing = others.filter(({ state, label }) => label && ["member", ...WAITING].includes(state));
+	const own = others.find(({ account }) => account === self);
+	// A short list of newcomers omits a registrar whom an earlier list had.
+	const isComplete = missing.filter((entry) => entry !== own).length <= current.length;
 	const appearances = new Set(current.map(({ entry }) => appearance(entry)));
 	return {
 		added: present.filter((row) => !pairs.has(row)),
@@ -75,7 +75,9 @@ export function compare(rows, { entries, stored, self }, same) {
 		changed: current.filter(({ before, after }) => !isSame(before, after)),
 		unchanged: current.filter(({ before, after }) => isSame(before, after)),
 		former: known.filter(({ entry }) => FORMER.includes(entry.state)),
+		returning: current.filter(({ entry }) => entry.endingAct),
 		missing,
+		unlistedSelf: own && (isComplete || !own.contact) ? own : undefined,
 		twins: new Set(missing.filter((entry) => appearances.has(appearance(entry)))),
 		unknown: others.filter((entry) => isUnknown(entry) && entry.account !== self).length,
 	};
@@ -99,7 +101,7 @@ export function effectsOf({ added, changed, former, missing, twins }, register, 
 /** @template {Row} R @typedef {ReturnType<typeof effectsOf<R>>} Effects */
 
 /** The rows for the site's list.
- * @param {Effects<Row>} effects @param {string[]} invitations the keys of `invited`, in its order
+ * @param {Pick<Effects<Row>, "invited" | "updated">} effects @param {string[]} invitations the keys of `invited`, in its order
  * @returns {Change[]} */
 export const rosterChanges = ({ invited, updated }, invitations) => [
 	...invited.map(({ contact }, i) => /** @type {Change} */ ([invitations[i], contact])),

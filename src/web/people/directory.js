@@ -11,10 +11,11 @@ import { FORMER, WAITING } from "./states.js";
 /** @import { Member } from "../lib/answers.js" */
 /** @import { Contact, Delivery, Roster } from "./roster.js" */
 /** Besides the register's states, an invitation can be "unapproved" or "withdrawing".
- * `isRenewing` means that a new link awaits approval, and `isLeaving` that the end of the membership is pending.
- * @typedef {Partial<Member> & {account: string, state: string, isRenewing?: boolean, isLeaving?: boolean}} Account */
-/** `row` is the key under which the site's list has, or would have, the person.
- * @typedef {Account & {label: string, row: string, contact?: Contact & Delivery, held?: Listed}} Entry */
+ * `isRenewing` means that a new link awaits approval. `endingAct` is the pending act that ends the membership or withdraws the invitation.
+ * @typedef {Partial<Member> & {account: string, state: string, isRenewing?: boolean, endingAct?: number}} Account */
+/** `row` is the key under which the site's list has, or would have, the person. `renewal` is a new link on this device that awaits approval.
+ * @typedef {Account & {label: string, row: string, contact?: Contact & Delivery, held?: Listed,
+ *	renewal?: {account: string, held: Listed}}} Entry */
 
 export { FORMER, WAITING };
 /** A larger register is loaded in the background, and reused for `KEPT_MS`. */
@@ -62,7 +63,7 @@ async function readMembers() {
 	return members;
 }
 
-/** The invitations of pending acts, by key, the keys of pending new links, and the members whose exclusion is pending. */
+/** The invitations of pending acts, by key, the keys of pending new links, and the acts of pending exclusions, by member. */
 async function readPending() {
 	/** @type {Map<string, Account>} */
 	const found = new Map();
@@ -73,7 +74,7 @@ async function readPending() {
 			found.set(invitation, { account: invitation, invitation, state, expires_ms, invited_act: act });
 	}
 	const links = await Promise.all(acts.filter(({ kind }) => kind === "link").map(({ act }) => ask("register.act", { act })));
-	const leaving = new Set(acts.filter(({ kind }) => kind === "exclude").map(({ account }) => account));
+	const leaving = new Map(acts.filter(({ kind }) => kind === "exclude").map(({ account, act }) => [account, act]));
 	return { pending: found, leaving, links: new Set(links.flatMap(({ invitations }) => invitations.map(({ invitation }) => invitation))) };
 }
 
@@ -83,7 +84,7 @@ function heldFor(listed, { account, invitation, link_act, state }) {
 	const first = listed.get(invitation);
 	if (!link_act || state !== "invited") return first;
 	const renewed = listed.get(account);
-	return renewed && { ...(first ?? renewed), link: renewed.link };
+	return renewed && { ...(first ?? renewed), link: renewed.link, isSent: renewed.isSent };
 }
 
 /** The state of a mail concerns only the link that it contained.
@@ -112,13 +113,15 @@ export function withContacts(accounts, roster) {
 export async function readDirectory(roster) {
 	const { pending, leaving, links } = await readPending();
 	const members = (await readMembers()).map((member) => {
-		const isWithdrawn = pending.get(member.account)?.state === "withdrawing";
+		const waiting = pending.get(member.account);
 		pending.delete(member.invitation ?? "");
-		if (leaving.has(member.account)) return { ...member, isLeaving: true };
-		return isWithdrawn ? { ...member, state: "withdrawing" } : member;
+		if (leaving.has(member.account)) return { ...member, endingAct: leaving.get(member.account) };
+		return waiting?.state === "withdrawing" ? { ...member, state: "withdrawing", endingAct: waiting.invited_act } : member;
 	});
+	const renewals = new Map([...(links.size > 0 ? listedPeople() : [])].flatMap(([account, held]) =>
+		links.has(account) ? [[held.renews, { account, held }]] : []));
 	return withContacts([...members, ...pending.values()], roster).map((entry) =>
-		links.has(entry.contact?.link ?? "") ? { ...entry, isRenewing: true } : entry);
+		({ ...entry, isRenewing: links.has(entry.contact?.link ?? ""), renewal: renewals.get(entry.row) }));
 }
 
 /** Whether the invitation works, or will once it is approved. @param {Account} entry */
@@ -133,7 +136,7 @@ export const shownName = ({ account, label, index, invitation }) =>
 
 /** A death is an exclusion in the ledger, so all former members get the same words.
  * @param {Entry} entry */
-export const stateBadge = ({ state, isLeaving }) =>
+export const stateBadge = ({ state, endingAct }) =>
 	state === "member"
-		? isLeaving && badge("plain", t("list.leaving"))
+		? Boolean(endingAct) && badge("plain", t("list.leaving"))
 		: badge("plain", FORMER.includes(state) ? t("member.ended") : term("people", state, term("standing", state)));

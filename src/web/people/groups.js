@@ -2,19 +2,21 @@
 import { h, withoutOverrides } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
 import { LANGUAGES, rich, t } from "../lib/words.js";
-import { button, fold, notice, quiet, row, said } from "../parts/basics.js";
+import { button, fold, link, notice, quiet, row, said } from "../parts/basics.js";
 import { field, select, tick } from "../parts/form.js";
-import { isMailed } from "./addresses.js";
 import { INVITATIONS_MAX, isRemovable } from "./comparison.js";
-import { isUsable, stateBadge } from "./directory.js";
+import { stateBadge } from "./directory.js";
+import { needsNewLink } from "./voiding.js";
 
 /** @import { Child } from "../lib/dom.js" */
-/** @import { Decisions, Register, Row } from "./comparison.js" */
+/** @import { Register, Row } from "./comparison.js" */
+/** @import { KeptDecisions } from "./decisions.js" */
 /** @import { Entry } from "./directory.js" */
 /** @import { Contact } from "./roster.js" */
 /** @typedef {import("./comparison.js").Comparison<Row>} Comparison */
-/** `redraw` shows the whole preview again, and `recount` only its totals.
- * @typedef {{register: Register, decisions: Decisions, delayMs: string, redraw: () => void, recount: () => void}} Desk */
+/** `redraw` shows the whole preview again, and `recount` only its totals. Both save the decisions.
+ * @typedef {{register: Register, decisions: KeptDecisions, delayMs: string, canMail: boolean,
+ *	redraw: () => void, recount: () => void}} Desk */
 
 /** A partial list omits nearly everybody, so the rows of missing people are limited. */
 const MISSING_SHOWN = 500;
@@ -46,10 +48,10 @@ const group = (id, title, items, ...more) =>
 	items.length > 0 &&
 	h("section", { id, class: "stack" }, h("h2", "", title), h("ol", { class: "invitees", tabindex: 0, "aria-label": title }, items), ...more);
 
-/** @param {Desk} desk @param {Row} listed */
-const splitButton = ({ decisions, redraw }, { line }) =>
+/** @param {Desk} desk @param {Row} listed @param {Entry} entry */
+const splitButton = ({ decisions, redraw }, listed, entry) =>
 	button(t("list.split"), () => {
-		decisions.same.set(line, null);
+		decisions.pair(listed, entry.row, false);
 		redraw();
 	});
 
@@ -62,20 +64,41 @@ const changeItem = (desk, { row: listed, entry, before, after, isCertain }) =>
 		h("div", "quiet", rich("list.before", { value: said(describe(before) || t("people.nameless")) })),
 		entry.name && before.name !== after.name && entry.name !== after.name &&
 			h("div", "quiet", rich("list.publicName", { value: said(entry.name) })),
-		before.address !== after.address && isUsable(entry) && isMailed(entry) && notice("warn", t("list.oldLink")),
-		!isCertain && splitButton(desk, listed),
+		needsNewLink(entry, after.address) && h("div", "quiet", t(desk.canMail ? "list.mailsLink" : "people.withdrawSure")),
+		!isCertain && splitButton(desk, listed, entry),
 	);
+
+/** @param {string} name @param {string} none the first option @param {Row[]} rows */
+function rowChoice(name, none, rows) {
+	const control = select(name, [["", none], ...rows.map(({ contact }, i) => [`${i}`, withoutOverrides(describe(contact))])]);
+	control.dir = "auto";
+	return control;
+}
+
+/** A founder has chosen a name before any list existed, so the list may have another.
+ * @param {Desk} desk @param {Row[]} added @param {Entry} own */
+export function selfQuestion({ decisions, redraw }, added, own) {
+	const listed = rowChoice("own-row", t("list.notMe"), added);
+	listed.onchange = () => {
+		if (!listed.value) return;
+		decisions.pair(added[Number(listed.value)], own.row, true);
+		redraw();
+	};
+	return notice("warn", field(t("list.whichMe"), listed, t("list.whichMeHint")));
+}
+
+/** @param {Comparison["returning"][number]} returning */
+const returnNotice = ({ entry }) =>
+	notice("warn", h("p", "", rich("list.returning", { value: said(entry.label) })), link(`/act/${entry.endingAct}`, t("list.openAct")));
 
 /** @param {Desk} desk @param {Comparison} comparison */
 function sameForm({ decisions, redraw }, { added, missing, ambiguous }) {
-	const none = ["", ""];
-	const listed = select("same-row", [none, ...added.map(({ line, contact }) => [`${line}`, withoutOverrides(describe(contact))])]);
-	const earlier = select("same-entry", [none, ...missing.map((entry) => [entry.row, withoutOverrides(describeEntry(entry))])]);
-	listed.dir = earlier.dir = "auto";
+	const listed = rowChoice("same-row", "", added);
+	const earlier = select("same-entry", [["", ""], ...missing.map((entry) => [entry.row, withoutOverrides(describeEntry(entry))])]);
+	earlier.dir = "auto";
 	listed.onchange = earlier.onchange = () => {
 		if (!listed.value || !earlier.value) return;
-		decisions.same.set(Number(listed.value), earlier.value);
-		decisions.removes.delete(earlier.value);
+		decisions.pair(added[Number(listed.value)], earlier.value, true);
 		redraw();
 	};
 	const element = fold(t("list.same"), field(t("list.sameRow"), listed), field(t("list.sameEntry"), earlier));
@@ -86,16 +109,16 @@ function sameForm({ decisions, redraw }, { added, missing, ambiguous }) {
 
 /** @param {Desk} desk @param {Comparison} comparison */
 function missingGroup({ register, decisions: { removes }, delayMs, recount }, { missing, twins, changed, unchanged }) {
-	const shown = missing.slice(0, MISSING_SHOWN);
+	const shown = missing.filter((entry, i) => i < MISSING_SHOWN || removes.has(entry.row));
 	const boxes = new Map(shown.filter((entry) => isRemovable(entry, register) && !twins.has(entry)).map(({ row: key }) =>
 		[key, checkbox("remove", removes.has(key), (checked) => mark([key], checked))]));
-	for (const key of removes) if (!boxes.has(key)) removes.delete(key);
-	const all = checkbox("remove-all", removes.size === boxes.size, (checked) => mark([...boxes.keys()], checked));
+	const ticks = () => [...boxes.keys()].filter((key) => removes.has(key)).length;
+	const all = checkbox("remove-all", ticks() === boxes.size, (checked) => mark([...boxes.keys()], checked));
 	/** @param {string[]} keys @param {boolean} checked */
 	function mark(keys, checked) {
 		for (const key of keys) removes[checked ? "add" : "delete"](key);
 		for (const [key, box] of boxes) box.checked = removes.has(key);
-		all.checked = removes.size === boxes.size;
+		all.checked = ticks() === boxes.size;
 		recount();
 	}
 	const items = shown.map((entry) => {
@@ -106,7 +129,7 @@ function missingGroup({ register, decisions: { removes }, delayMs, recount }, { 
 	const isPartial = missing.length > changed.length + unchanged.length;
 	return h(
 		"details",
-		{ id: "list-missing", open: !isPartial || removes.size > 0 },
+		{ id: "list-missing", open: !isPartial || ticks() > 0 },
 		h("summary", "", t("list.missing", { count: missing.length })),
 		h(
 			"div",
@@ -121,20 +144,22 @@ function missingGroup({ register, decisions: { removes }, delayMs, recount }, { 
 
 /** @param {Desk} desk @param {Comparison} comparison */
 export function groups(desk, comparison) {
-	const { added, changed, unchanged, former, missing } = comparison;
+	const { added, changed, unchanged, former, returning, missing } = comparison;
+	const settled = unchanged.filter((each) => !returning.includes(each)).length;
 	const expired = [...changed, ...unchanged].filter(({ entry }) => entry.state === "expired").length;
 	const newItem = (/** @type {Row} */ { line, contact }) => h("li", { value: line }, said(describe(contact)));
 	return [
+		...returning.map(returnNotice),
 		group("list-new", t("list.new", { count: added.length }), added.slice(0, INVITATIONS_MAX).map(newItem),
 			decision(desk, "invites", t("list.invite"))),
 		group("list-changed", t("list.changed", { count: changed.length }), changed.map((each) => changeItem(desk, each)),
 			decision(desk, "updates", t("list.update"))),
 		group("list-former", t("show.former"),
-			former.map(({ row: listed }) => h("li", { value: listed.line }, row(said(describe(listed.contact)), splitButton(desk, listed)))),
+			former.map(({ row: listed, entry }) => h("li", { value: listed.line }, row(said(describe(listed.contact)), splitButton(desk, listed, entry)))),
 			decision(desk, "readmits", t("list.readmit", { count: former.length }))),
 		missing.length > 0 && missingGroup(desk, comparison),
 		added.length > 0 && missing.length > 0 && sameForm(desk, comparison),
-		unchanged.length > 0 && quiet(t("list.known", { count: unchanged.length })),
+		settled > 0 && quiet(t("list.known", { count: settled })),
 		expired > 0 && quiet(t("list.expired", { count: expired })),
 	];
 }

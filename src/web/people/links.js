@@ -1,11 +1,10 @@
 // The ways in which a registrar hands out, renews and withdraws invitations.
 import { qrCode } from "../desk/qr.js";
-import { confirmed } from "../lib/confirmed.js";
 import { saveCsv } from "../lib/csv.js";
 import { fill, h } from "../lib/dom.js";
-import { forgetInvitations, heldInvitations, invite } from "../lib/invitations.js";
+import { forgetInvitations, heldInvitations, markSent } from "../lib/invitations.js";
 import { go, reload } from "../lib/route.js";
-import { findMember, hasListVotes, noneIf, session } from "../lib/session.js";
+import { hasListVotes } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { showOwnAct } from "../parts/acts.js";
@@ -15,15 +14,14 @@ import { KEY_HEADER } from "../parts/invite-review.js";
 import { problem } from "../parts/problem.js";
 import { shareBox } from "../parts/share.js";
 import { pause } from "../protocol/http.js";
-import { addressInput, contactForm, isMailed, mailRequest, readAddress } from "./addresses.js";
+import { addressInput, isMailed, mailRequest, readAddress, rowOf } from "./addresses.js";
 import { contactOf } from "./contact.js";
-import { forgetMembers, isUsable } from "./directory.js";
-import { giveLinks, isInEffect } from "./new-links.js";
+import { isUsable } from "./directory.js";
 import { changeRoster, readRoster, unlockDesk } from "./roster.js";
+import { correctAddresses, needsNewLink, renewLink, withdraw } from "./voiding.js";
 
-/** @import { Key } from "../protocol/keys.js" */
 /** @import { Entry } from "./directory.js" */
-/** @import { Delivery, Roster } from "./roster.js" */
+/** @import { Contact, Delivery, Roster } from "./roster.js" */
 
 const TONES = { queued: "info", sent: "good", failed: "bad" };
 const POLL_MS = 1500;
@@ -36,10 +34,11 @@ export function rosterNotice({ isLocked, failure, sender }) {
 	return sender === "stopped" && notice("info", t("mail.stopped"));
 }
 
-/** @param {Delivery} delivery */
+/** The cause of a delay concerns the operator, for whom `bcai-gov mail status` reports it.
+ * @param {Delivery} delivery */
 const deliveryWords = ({ mail, reply } = {}) => [
 	mail && badge(TONES[mail], t(`mail.${mail}`)),
-	reply && h("small", "", said(reply)),
+	reply && h("small", "", mail === "queued" ? t("mail.delayed") : said(reply)),
 ];
 
 /** @param {Entry} entry */
@@ -66,9 +65,6 @@ export async function followMail(roster) {
 	}
 }
 
-/** @param {{link: string}} [held] */
-const seedIn = (held) => held?.link.match(/#\/join\/(\w+)/)?.[1];
-
 /** @param {Entry[]} entries @param {string} [address] in place of the listed address */
 async function sendMail(entries, address) {
 	await changeRoster(await unlockDesk(), entries.map((entry) => mailRequest(entry, address)));
@@ -81,65 +77,58 @@ export function sendButton(entry, { sender, isLocked }) {
 	if (!isUsable(entry) || !contact || isLocked) return null;
 	if (sender !== "none" && contact.address && (held || contact.mail))
 		return action("send", t("mail.send"), () => sendMail([entry]));
-	if (!held) return null;
+	// A link that went to a wrong address cannot be voided before its approval.
+	if (!held || entry.state === "unapproved") return null;
 	const subject = t("slip.invited", { network: communityName() });
 	const [to, title, body] = [contact.address, subject, `${subject}\r\n\r\n${held.link}\r\n`].map(encodeURIComponent);
-	return h("a", { class: "button", href: `mailto:${to.replace("%40", "@")}?subject=${title}&body=${body}` }, t("mail.send"));
+	const element = h("a", { class: "button", href: `mailto:${to.replace("%40", "@")}?subject=${title}&body=${body}` }, t("mail.send"));
+	element.onclick = () => {
+		held.isSent = true;
+		markSent(entry.account);
+	};
+	return element;
 }
+
+/** @param {Entry} entry @param {string} address @returns {Contact} */
+const withAddress = ({ label, contact }, address) => ({ name: contact?.name ?? label, language: contact?.language, address });
+
+/** @param {Entry} entry @param {string} address @param {boolean} canMail */
+async function correct(entry, address, canMail) {
+	if (!confirm(t("people.withdrawSure"))) return;
+	const outcome = await correctAddresses(await unlockDesk(), [{ entry, after: withAddress(entry, address) }], canMail);
+	showWaiting(entry, t(outcome));
+}
+
+/** The person may now have another account. @param {Entry} entry @param {string} message */
+const showWaiting = ({ label, account }, message) =>
+	go(`/people?${new URLSearchParams({ show: "waiting", search: label || account })}`, message);
 
 /** @param {Entry} entry */
 function addressForm(entry) {
 	const control = addressInput(entry);
 	return form("address", field(t("mail.address"), control), submit(t("mail.sendThere"), ""), () => {
 		const address = readAddress(control, true);
-		if (!isMailed(entry) || entry.contact?.address.toLowerCase() === address.toLowerCase())
-			return sendMail([entry], address);
-		// The previous address may be a stranger's, who could join with its link.
-		return confirm(t("people.withdrawSure")) ? renew(entry, address) : null;
+		return needsNewLink(entry, address) ? correct(entry, address, true) : sendMail([entry], address);
 	});
 }
 
-/** Deletes the rows from the site's list and from this device. @param {Key} key @param {string[]} invitations */
-export async function forgetRows(key, invitations) {
-	await changeRoster(key, invitations.map((each) => [each, null]));
-	forgetInvitations(invitations);
+/** Changes the address without mailing a link. @param {Entry} entry */
+export function contactForm(entry) {
+	const control = addressInput(entry);
+	return form("address", field(t("mail.address"), control), submit(t("save"), ""), async () => {
+		const address = readAddress(control, false);
+		if (needsNewLink(entry, address)) return correct(entry, address, false);
+		await changeRoster(await unlockDesk(), [rowOf(entry, withAddress(entry, address))]);
+		return reload(t("saved"));
+	});
 }
 
-/** A row that stays, because an approval is missing or the site fails, is listed with the former members.
- * @param {Key} key @param {Entry[]} entries @returns whether the withdrawal has taken effect */
-export async function withdraw(key, entries) {
-	const keys = entries.map(({ account }) => account).sort();
-	if (keys.length === 0) return true;
-	await confirmed(await session.client.send(key, { register_act: { kind: "withdraw", keys } }));
-	forgetMembers();
-	const isDone = (await findMember(keys[0]))?.state === "withdrawn";
-	if (isDone) await forgetRows(key, entries.map((entry) => entry.row)).catch(() => null);
-	return isDone;
-}
-
-/** @param {Entry} entry @param {string} [corrected] an address to which the new link is mailed */
-async function renew(entry, corrected) {
-	const key = await unlockDesk();
-	// An invitation that expired before member protection began gets no new link.
-	const [renewed] = ((await hasListVotes()) && (await giveLinks(key, [entry]).catch(noneIf("invitation_void")))) || [];
-	if (!renewed) return reinvite(key, entry, corrected);
-	if (corrected) await changeRoster(key, [mailRequest(renewed, corrected)]);
-	return (await isInEffect(renewed)) ? go(`/people/${entry.row}`, t("saved")) : showOwnAct();
-}
-
-/** Replaces the invitation by another, with a new account.
- * @param {Key} key @param {Entry} entry @param {string} [corrected] */
-async function reinvite(key, entry, corrected) {
-	const { label, contact, held } = entry;
-	const { address = "", language } = contact ?? {};
-	const cells = held?.cells.size && !corrected ? held.cells : new Map([["Name", label], ["Email", corrected ?? address]]);
-	const person = { line: 1, label, name: label, cells: [...cells.values()] };
-	// While the old link works, a new link could give a second vote.
-	if (!(await withdraw(key, [entry])) && isUsable(entry)) return reload(t("people.renewLater"));
-	const [invitation] = await invite(key, { columns: [...cells.keys()], people: [person] }, 0).finally(forgetMembers);
-	const mail = corrected && { address: corrected, seed: seedIn(heldInvitations()[invitation]), send: true };
-	if (contact) await changeRoster(key, [[invitation, { name: label, address, language, ...mail }]]);
-	return go(`/people?${new URLSearchParams({ show: "waiting", search: label || invitation })}`, t("saved"));
+/** @param {Entry} entry */
+async function renew(entry) {
+	const { entries: [renewed], needsApproval } = await renewLink(await unlockDesk(), entry);
+	if (!renewed) return reload(t("people.renewLater"));
+	if (renewed.row !== entry.row) return showWaiting(renewed, t("saved"));
+	return needsApproval ? showOwnAct() : go(`/people/${entry.row}`, t("saved"));
 }
 
 /** @param {Entry} entry @param {Roster} roster */

@@ -54,9 +54,13 @@ export async function readRoles() {
 /** @param {string[]} [roles] */
 export const roleBadges = (roles = []) => roles.map((role) => fill(badge("info", ""), said(role)));
 
+/** The first cell that can distinguish namesakes without addresses, with its title. @param {Entry["held"]} held */
+const detailOf = (held) =>
+	[...(held?.cells ?? [])].find(([, cell]) => cell && !` ${held?.label} `.includes(` ${cell} `))?.filter(Boolean).join(": ");
+
 /** The registrars' data that the name does not show. @param {Entry} entry */
 export const particulars = ({ label, contact, held }) =>
-	[contact?.name, contact?.address || held?.text.split(" · ")[1]].filter((part) => part && part !== label).join(" · ");
+	[contact?.name, contact?.address || detailOf(held)].filter((part) => part && part !== label).join(" · ");
 
 /** @param {Entry} entry @param {Roster} roster */
 function menu(entry, roster) {

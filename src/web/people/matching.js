@@ -16,7 +16,7 @@ const CURRENT = ["member", ...WAITING];
 export const nameKey = (name) => foldText(name ?? "").split(/[ ,]+/).sort().join(" ");
 
 /** @type {Identify} */
-const byContact = ({ contact }) => contact && `${nameKey(contact.name)}\n${contact.address.toLowerCase()}`;
+export const contactKey = ({ contact }) => contact && `${nameKey(contact.name)}\n${contact.address.toLowerCase()}`;
 /** @type {Identify} */
 const byText = ({ text }) => text && foldText(text);
 /** @type {Identify} */
@@ -25,8 +25,8 @@ const byAddress = ({ contact }) => contact?.address.toLowerCase();
 /** From the most to the least certain. A former member's address may now be a relative's.
  * @type {{identify: Identify, states: string[], isExact?: boolean}[]} */
 const PASSES = [
-	{ identify: (traits) => traits.text && `${byContact(traits)}\n${byText(traits)}`, states: CURRENT, isExact: true },
-	{ identify: byContact, states: [...CURRENT, ...FORMER], isExact: true },
+	{ identify: (traits) => traits.text && `${contactKey(traits)}\n${byText(traits)}`, states: CURRENT, isExact: true },
+	{ identify: contactKey, states: [...CURRENT, ...FORMER], isExact: true },
 	{ identify: byText, states: [...CURRENT, ...FORMER], isExact: true },
 	{ identify: ({ contact }) => nameKey(contact?.name), states: CURRENT },
 	{ identify: ({ name }) => nameKey(name), states: CURRENT },

@@ -4,7 +4,8 @@ from lib.context import SOURCE
 from lib.npm import require_node, run
 
 IMPORTS = r"""import assert from "node:assert/strict";
-import { compare, defaultDecisions, effectsOf, fingerprint, rosterChanges } from "./src/web/people/comparison.js";
+import { compare, effectsOf, fingerprint, rosterChanges } from "./src/web/people/comparison.js";
+import { KeptDecisions } from "./src/web/people/decisions.js";
 import { leavingColumns } from "./src/web/people/leaving.js";
 
 /** `people` have `row`, `state`, a public `name` and the stored `contact`. */
@@ -65,6 +66,60 @@ const dated = leavingColumns(titles, [
 assert.deepEqual(dated.map(({ title, isCertain }) => [title, isCertain]), [["Austritt", false], ["Left", true]]);
 """
 
+DECISIONS = r"""
+const contactOf = (text) => ({ name: text.split(":")[0], address: text.split(":")[1] ?? "" });
+const listOf = (text) => rowsOf(text.split(",").filter(Boolean).map((each) => ({ ...contactOf(each), text: each })));
+const peopleOf = (text) => text.split(",").map((each, i) => ({ row: `${i}`, state: "member", contact: contactOf(each) }));
+const KNOWN = "Ann Lee:a,Bo:b,Cy:c";
+
+/** Ann Ek is Ann Lee, the listed Bo is another person, and Cy has left. A null among `edits` is a reload. */
+function after(edits, known = KNOWN) {
+    let text = "Ann Ek:e,Bo:x,Di:d";
+    let decisions = new KeptDecisions();
+    const [ann, bo] = listOf(text);
+    decisions.pair(ann, "0", true);
+    decisions.pair(bo, "1", false);
+    decisions.removes.add("2");
+    const register = registerOf(peopleOf(known));
+    for (const edit of [text, ...edits]) {
+        if (edit === null) decisions = Object.assign(new KeptDecisions(), { value: JSON.parse(JSON.stringify(decisions.value)) });
+        text = edit ?? text;
+        decisions.follow(listOf(text), register.entries);
+    }
+    const { invited, updated, removed } = effectsOf(compare(listOf(text), register, decisions.same), register, decisions);
+    return [
+        ...invited.map(({ name }) => `+${name}`), ...updated.map(({ entry, row }) => `${entry.row}=${row.name}`),
+        ...removed.map(({ label }) => `-${label}`), ...decisions.lost(register, removed, []).map((name) => `lost ${name}`),
+    ].join(", ");
+}
+const KEPT = "+Bo, +Di, 0=Ann Ek, -Cy";
+for (const [title, edits, expected, known] of [
+    ["a reload", [null], KEPT],
+    ["a typo in another row", ["Ann Ek:e,Bo:x,Di:dd", null], KEPT],
+    ["another order", ["Bo:x,Di:d,Ann Ek:e"], KEPT],
+    ["new addresses", [null, "Ann Ek:f,Bo:y,Di:d", null], KEPT],
+    ["a new name, and then a new address", ["Ann Eck:e,Bo:x,Di:d", "Ann Eck:f,Bo:x,Di:d"], "+Bo, +Di, 0=Ann Eck, -Cy"],
+    ["an emptied field", ["", null, "Ann Ek:e,Bo:x,Di:d"], KEPT],
+    ["a row that is cut and pasted", ["Bo:x,Di:d", "Bo:x,Di:d,Ann Ek:e"], KEPT],
+    ["a new name and address at once", ["Ann Eck:f,Bo:x,Di:d"], "+Ann Eck, +Bo, +Di, -Cy, lost Ann Ek"],
+    ["the same, after a reload", ["Ann Eck:f,Bo:x,Di:d", null], "+Ann Eck, +Bo, +Di, -Cy, lost Ann Ek"],
+    ["a partner who stays", ["Ann Ek:e,Tom:e,Bo:x", "Tom:e,Bo:x"], "+Tom, +Bo, -Cy, lost Ann Ek"],
+    ["the matched person's own row", ["Ann Ek:e,Ann Lee:a,Bo:x"], "+Ann Ek, +Bo, -Cy, lost Ann Ek"],
+    ["a leaver who is listed again", ["Ann Ek:e,Bo:x,Di:d,Cy:c"], "+Bo, +Di, 0=Ann Ek, lost Cy"],
+    ["a save whose response was lost", [null], "0=Ann Ek, -Cy", `${KNOWN},Bo:x,Di:d`],
+])
+    assert.equal(after(edits, known), expected, title);
+
+const founder = { row: "0", state: "member", name: "Kate" };
+const listed = { ...founder, contact: contactOf("Katherine") };
+const others = peopleOf("Al,Bo,Cy,Di").slice(1);
+for (const [people, text, isAsked] of [
+    [[founder], "Katherine,Al", true], [[founder], "Kate,Al", false], [[founder, ...others], "Katherine", true],
+    [[listed, ...others], "Ed", false], [[listed, ...others], "Kathy,Bo,Cy,Di", true],
+])
+    assert.equal(Boolean(compare(listOf(text), registerOf(people, "0"), new Map()).unlistedSelf), isAsked, text);
+"""
+
 PROPERTY = r"""
 let seed = 1;
 const below = (count) => (seed = (seed * 48271) % 2147483647) % count;
@@ -82,7 +137,7 @@ function newPerson(_, i) {
     const state = pick(["member", "member", "member", "invited", "expired", "unapproved", "left", "withdrawn"]);
     const contact = newContact();
     const name = state === "member" && below(2) ? contact.name : null;
-    return { row: `key${i}`, state, name, contact: name && !below(4) ? undefined : contact, isLeaving: !below(12) };
+    return { row: `key${i}`, state, name, contact: name && !below(4) ? undefined : contact, endingAct: below(12) ? undefined : 1 };
 }
 
 function nextYear(people) {
@@ -98,7 +153,7 @@ function nextYear(people) {
 }
 
 function decide(rows, register) {
-    const decisions = { ...defaultDecisions(), invites: below(4) > 0, updates: below(4) > 0, readmits: !below(3) };
+    const decisions = { same: new Map(), invites: below(4) > 0, updates: below(4) > 0, readmits: !below(3) };
     const { added, changed, missing } = compare(rows, register, decisions.same);
     if (added.length > 0 && missing.length > 0 && below(2)) decisions.same.set(pick(added).line, pick(missing).row);
     const separable = changed.filter(({ isCertain }) => !isCertain);
@@ -109,7 +164,7 @@ function decide(rows, register) {
 
 function check(people, rows) {
     const register = registerOf(people, "key0");
-    const untouched = effectsOf(compare(rows, register, new Map()), register, defaultDecisions());
+    const untouched = effectsOf(compare(rows, register, new Map()), register, new KeptDecisions());
     assert.deepEqual(untouched.removed, [], "missing people stay by default");
 
     const decisions = decide(rows, register);
@@ -138,8 +193,8 @@ function check(people, rows) {
     for (const { row } of decisions.readmits ? former : []) shown[`line${row.line}`] = row.contact;
     for (const { entry, after } of decisions.updates ? changed : []) shown[entry.row] = after;
     assert.deepEqual(plain(stored), plain(shown), "exactly the preview is stored");
-    assert.deepEqual(effects.removed, missing.filter((entry) => !preview.twins.has(entry)).filter(({ row, state, isLeaving }) =>
-        decisions.removes.has(row) && row !== "key0" && state !== "unapproved" && !isLeaving), "only ticked people are removed");
+    assert.deepEqual(effects.removed, missing.filter((entry) => !preview.twins.has(entry)).filter(({ row, state, endingAct }) =>
+        decisions.removes.has(row) && row !== "key0" && state !== "unapproved" && !endingAct), "only ticked people are removed");
 
     if (decisions.invites && decisions.updates) {
         const next = registerOf([...people, ...keys.map((row) => ({ row, state: "invited" }))]
@@ -174,6 +229,10 @@ def run_script(script: str) -> None:
 
 def test_comparison_of_usual_changes() -> None:
     run_script(EXAMPLES)
+
+
+def test_decisions_outlast_edits_or_are_reported() -> None:
+    run_script(DECISIONS)
 
 
 def test_exactly_the_preview_is_stored() -> None:

@@ -135,6 +135,9 @@ def test_pages_list_columns(context: Any) -> None:
         for label, column in (("First name", 1), ("Last name", 2), ("Email", 4)):
             app.choose(label, str(column))
         app.says("Ida Lee · ida@example.org · Deutsch", "stay on this device: Town, Email")
+        app.driver.refresh()
+        app.says("Ida Lee · ida@example.org · Deutsch")
+        app.press("I have checked")
         app.press("Add people")
         app.says("Added: 2")
         roster = json.loads(pathlib.Path(net.nodes[0].folder, "mail/people.json").read_bytes())

@@ -23,6 +23,7 @@ def invite_with_a_lost_answer(desk):
     refused must not discard the invitation links."""
     desk.go("/people/add")
     desk.enter("Whom to invite", "Yann")
+    desk.press("I have checked")
     patience = "window.bcai.session.client.patienceMs = args[0]"
     desk.run(patience, 0)
     desk.lie("tx.submit", "throw new Error('lost')")
@@ -256,7 +257,7 @@ def test_pages_registrars(context):
         open_menu(desk, "Zoë")
         desk.press("New link")
         desk.driver.switch_to.alert.accept()
-        desk.says("Withdrawal needs approval", "Add this person again")
+        desk.says("Withdrawal needs approval", "add that person again")
         desk.go("/act/2")
         desk.press("Withdraw this act")
         desk.says("Withdrawn")

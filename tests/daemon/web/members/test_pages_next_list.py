@@ -1,5 +1,7 @@
 """Browser tests of the year between two meetings: a changed list, and a second registrar."""
 
+import re
+
 import pytest
 
 from lib.app import DAY_S, App, account, run
@@ -45,6 +47,13 @@ def preview_second_list(app: App) -> None:
     app.says("Missing from this list: 4", "Line 5 has the address of Di Roy")
     app.lacks("will be removed")
     tick_missing(app, "Gus Gone", "dev")
+    app.choose("Whom to invite", SECOND.replace("Ann Berg;berg", "Anna Borg;borg"))
+    app.says("Your decision about “Ann Berg” no longer applies", "2 people will be invited")
+    app.choose("Whom to invite", SECOND.replace("ivy@", "ivi@"))
+    app.driver.refresh()
+    app.says("earlier input has been restored", "4 entries will be changed")
+    app.choose("Whom to invite", SECOND)
+    app.lacks("no longer applies")
     app.look("next-list", "1 person will be invited", "4 entries will be changed", "2 people will be removed",
              "Until now: Bo Ek · old@example.org", "still see “Ann Lee”", both=True)
 
@@ -83,12 +92,62 @@ def test_next_list(context: Context) -> None:
         expect("the file of links", sorted((row["Name"], row["Email"]) for row in
                                            rows_of(app.download(".csv").read_text("utf-8"))), STORED)
         paste_list(app, "Bo Ek\tother@example.org")
-        app.says("mailed to the old address still works")
+        app.says("old address will stop working")
         app.press("This is another person")
         app.says("1 person will be invited")
         app.lacks("will be changed")
         app.press("Missing from this list")
         app.says("Membership is ending")
+        paste_list(app, "dev")
+        app.says("dev is on this list, but is being removed")
+        app.lacks("Unchanged")
+        app.press("Open the act")
+        app.says("Withdraw this act")
+
+
+@pytest.mark.parametrize("protection", [0, 1])
+def test_pasted_address_voids_the_link(context: Context, protection: int) -> None:
+    """The founder matches her own line, and a corrected address replaces the link that was mailed."""
+    club = club_of(context, preset="association", params=["checkpoint.ms=50", f"members.protection={protection}"])
+    listed = "No.;Name;Email\n8;Anabel Gil;\n9;Eva;wrong@example.org\n10;Fay;\n"
+    with App(context, club.net) as app, MailServer(club.folder) as server:
+        mailer = Mailer(club, server)
+        app.sign_in("ana")
+        paste_list(app, listed)
+        app.look("list-founder", "3 people will be invited", "Which line is you?")
+        app.refuses("Add people", "Check these lines first")
+        app.choose("Which line is you?", "0")
+        save_list(app, "Added: 2. Changed: 1.", "No.: 10")
+        app.press("Email 1 invitation")
+        app.says("Emails queued: 1")
+        mailer.run("--once")
+        paste_list(app, listed.replace("wrong@", "eva@"))
+        app.says("old address will stop working")
+        save_list(app, "Added: 0. Changed: 1.", "6 people")
+        mailer.run("--once")
+        links = {each.address: link for each in server.take() for link in re.findall(r"http\S+#/join/\S+", each.text)}
+        assert club.refusal("members", "accept", links["wrong@example.org"], "--as", "stranger")
+        club.members("accept", links["eva@example.org"], "--as", "eva")
+
+
+def test_former_registrar_forgets_the_list(context: Context) -> None:
+    """The links stay while any key on the device is a registrar's. A link that the mail program got is voided too."""
+    net = cooperative(context, 1)
+    stored = "return JSON.stringify([localStorage, sessionStorage])"
+    with App(context, net) as app:
+        app.sign_in("ana")
+        add_people(app, "Eva\twrong@example.org")
+        app.run("""addEventListener("click", (event) => event.preventDefault(), { once: true });
+            document.querySelector("[href^=mailto]").click();""")
+        add_people(app, "Eva\teva@example.org")
+        expect("the acts", [act["kind"] for act in run(net, "members", "acts")], ["invite", "withdraw", "invite"])
+        paste_list(app, "Fay\tfay@example.org")
+        app.sign_in("cho")
+        assert "eva@" in app.run(stored)
+        app.sign_in("ana")
+        run(net, "office", "resign", "registrars", "--as", "ana", "--yes")
+        app.driver.refresh()
+        app.wait("the list is gone", lambda: not re.search("example.org|#/join/", app.run(stored)))
 
 
 def test_list_with_two_registrars(context: Context) -> None:
