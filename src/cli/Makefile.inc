@@ -179,15 +179,18 @@ libcli_a_SOURCES = \
 	src/cli/members/accept.c \
 	src/cli/members/acts.c \
 	src/cli/members/comparison.c src/cli/members/comparison.h \
+	src/cli/members/corrections.c src/cli/members/corrections.h \
 	src/cli/members/departures.c src/cli/members/departures.h \
 	src/cli/members/explain.c src/cli/members/explain.h \
 	src/cli/members/additions.c src/cli/members/additions.h \
 	src/cli/members/invitations.c src/cli/members/invitations.h \
 	src/cli/members/invite.c \
-	src/cli/members/link.c \
+	src/cli/members/known_people.c src/cli/members/known_people.h \
+	src/cli/members/link.c src/cli/members/link.h \
 	src/cli/members/list.c \
 	src/cli/members/listed.c src/cli/members/listed.h \
 	src/cli/members/members.c \
+	src/cli/members/pairing.c src/cli/members/pairing.h \
 	src/cli/members/pass.c \
 	src/cli/members/recover.c \
 	src/cli/members/register.c src/cli/members/register.h \

@@ -1,7 +1,6 @@
 #include "cli/members/comparison.h"
 
 #include "base/arena.h"
-#include "cli/core/people.h"
 #include "cli/core/render.h"
 
 #include <stdlib.h>
@@ -10,89 +9,64 @@
 /* Limits the groups that a first or a partial list makes long. */
 #define LINES_MAX 20U
 
-void comparison_init(struct comparison *c)
-{
-	*c = (struct comparison){json_array(), json_object()};
-}
-
-void comparison_fini(struct comparison *c)
-{
-	json_decref(c->changed);
-	json_decref(c->earlier);
-}
-
 /* "Ann Lee, ann@example.org" */
-static json_t *describe(const struct sheet *s, size_t row)
+static json_t *describe(const struct person *p, const char *otherwise)
 {
-	const char *address = sheet_cell(s, row, PEOPLE_MAIL);
-	char *name = people_name(s, row);
-	json_t *text =
-		*name || *address
-			? json_format("%s%s%s", name,
-				      *name && *address ? ", " : "", address)
-			: json_format("line %u of %s", sheet_line(s, row),
-				      sheet_origin(s));
-
-	free(name);
-	return text;
-}
-
-void comparison_add_change(struct comparison *c, const struct sheet *list,
-			   size_t row, const struct sheet *file,
-			   size_t file_row)
-{
-	json_auto_t *before = describe(file, file_row);
-	json_auto_t *after = describe(list, row);
-
-	json_push(c->changed, json_format("%s -> %s", json_string_value(before),
-					  json_string_value(after)));
-}
-
-void comparison_add_row(struct comparison *c, const char *invitation,
-			const struct sheet *file, size_t row, bool is_paired)
-{
-	if (is_paired)
-		json_put(c->earlier, invitation, json_null());
-	else if (!json_object_get(c->earlier, invitation))
-		json_put(c->earlier, invitation, describe(file, row));
-}
-
-static const char *key_of(const json_t *member)
-{
-	const char *invitation = json_get_text(member, "invitation");
-
-	return *invitation ? invitation : json_get_text(member, "account");
-}
-
-void comparison_add_member(struct comparison *c, const json_t *member)
-{
-	json_put(c->earlier, key_of(member),
-		 json_cstring(json_get_text(member, "name")));
-}
-
-static bool is_current(const json_t *member)
-{
-	const char *state = json_get_text(member, "state");
-
-	return strcmp(state, "member") == 0 || strcmp(state, "invited") == 0 ||
-	       strcmp(state, "expired") == 0;
+	return *p->name || *p->address
+		       ? json_format("%s%s%s", p->name,
+				     *p->name && *p->address ? ", " : "",
+				     p->address)
+		       : json_cstring(otherwise);
 }
 
 /* An invitation that awaits approval has no account, and counts as current. */
-static json_t *find_missing(struct comparison *c, const json_t *members)
+static bool is_current(const json_t *member)
 {
-	json_t *missing = json_array();
-	const char *key = NULL;
-	json_t *value = NULL;
-	size_t i = 0;
+	return !member || member_has_state(member, "member") ||
+	       member_has_state(member, "invited") ||
+	       member_has_state(member, "expired");
+}
 
-	json_array_foreach (members, i, value)
-		if (!is_current(value))
-			json_object_del(c->earlier, key_of(value));
-	json_object_foreach (c->earlier, key, value)
-		if (json_is_string(value))
-			json_array_append(missing, value);
+json_t *comparison_missing(const struct pairing *p,
+			   const struct known_people *known)
+{
+	json_t *missing = json_object();
+
+	for (size_t i = 0; i < known->count; i++) {
+		const struct known_person *k = &known->all[i];
+
+		if (is_current(k->member) &&
+		    !json_object_get(p->listed, k->id) &&
+		    !json_object_get(missing, k->id))
+			json_put(missing, k->id,
+				 describe(&k->person, k->origin));
+	}
 	return missing;
+}
+
+/* An empty cell changes nothing, because a list may lack the column. */
+static bool differs(const struct paired_row *row, enum likeness part)
+{
+	const char *before = row->known->person.keys[part];
+	const char *after = row->person.keys[part];
+
+	return after && (!before || strcmp(before, after) != 0);
+}
+
+bool comparison_is_changed(const struct paired_row *row)
+{
+	return row->known && row->likeness > SAME_PERSON &&
+	       row->known->source != KNOWN_NAME &&
+	       (differs(row, SAME_NAME) || differs(row, SAME_MAIL));
+}
+
+static json_t *describe_change(const struct paired_row *row)
+{
+	json_auto_t *before = describe(&row->known->person, "");
+	json_auto_t *after = describe(&row->person, "");
+
+	return json_format("%s -> %s", json_string_value(before),
+			   json_string_value(after));
 }
 
 static void show_group(const char *title, const json_t *lines, size_t most)
@@ -115,29 +89,43 @@ static void show_group(const char *title, const json_t *lines, size_t most)
 		printf("  %-8s and %s more\n", title, show_count(count - most));
 }
 
-void comparison_show(const struct cli *cli, struct comparison *c,
-		     const struct sheet *list, const struct additions *added,
-		     const json_t *members)
+void comparison_show(const struct cli *cli, const struct pairing *p,
+		     const struct known_people *known, size_t corrected)
 {
 	if (cli->format != FORMAT_TABLE)
 		return;
-	json_auto_t *missing = find_missing(c, members);
+	json_auto_t *by_id = comparison_missing(p, known);
+	json_auto_t *missing = json_array();
 	json_auto_t *fresh = json_array();
-	const size_t changed = json_array_size(c->changed);
-	const size_t omitted = json_array_size(missing);
-	const size_t known = sheet_rows(list) - added->count;
+	json_auto_t *changes = json_array();
+	const char *id = NULL;
+	json_t *text = NULL;
 
-	for (size_t i = 0; i < added->count; i++)
-		json_push(fresh, describe(list, added->rows[i]));
+	json_object_foreach (by_id, id, text)
+		json_array_append(missing, text);
+	for (size_t row = 0; row < p->count; row++) {
+		if (!p->rows[row].known)
+			json_push(fresh, describe(&p->rows[row].person,
+						  "a row without a name"));
+		if (comparison_is_changed(&p->rows[row]))
+			json_push(changes, describe_change(&p->rows[row]));
+	}
+	const size_t changed = json_array_size(changes);
+	const size_t omitted = json_array_size(missing);
+	const size_t listed = p->count - json_array_size(fresh);
+
 	printf("compared with the register: %zu new, %zu changed, %zu "
 	       "unchanged, %zu missing from the list\n",
-	       added->count, changed, known - changed, omitted);
+	       json_array_size(fresh), changed, listed - changed, omitted);
 	show_group("new", fresh, LINES_MAX);
-	show_group("changed", c->changed, changed);
-	show_group("missing", missing, omitted > known ? LINES_MAX : omitted);
-	if (changed > 0)
-		puts("changes are not stored; correct them in the file of "
-		     "links, or under People in the web app");
+	show_group("changed", changes, changed);
+	show_group("missing", missing, omitted > listed ? LINES_MAX : omitted);
+	if (changed > corrected)
+		printf("%schanges are not stored; correct them in the file of "
+		       "links, or under People in the web app\n",
+		       corrected > 0 ? "except for the addresses of unused "
+				       "links, "
+				     : "");
 	if (omitted > 0)
 		puts("missing people stay in the register");
 	fflush(stdout);

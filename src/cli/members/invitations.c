@@ -264,22 +264,7 @@ void invitations_fini(struct invitations *all)
 	free(all->keys);
 }
 
-bool invitations_are_of(const struct invitations *all, const struct sheet *list)
-{
-	if (all->count != sheet_rows(list) ||
-	    sheet_width(all->sheet) <= sheet_width(list))
-		return false;
-	for (size_t row = 0; row < all->count; row++) {
-		for (unsigned i = 0; i < sheet_width(list); i++) {
-			if (strcmp(sheet_field(list, row, i),
-				   sheet_field(all->sheet, row, i)) != 0)
-				return false;
-		}
-	}
-	return true;
-}
-
-/* --- A longer list --- */
+/* --- A changed list --- */
 
 static bool is_link_column(const struct sheet *s, unsigned index)
 {
@@ -340,14 +325,40 @@ static json_t *added_row(const struct sheet *file, const struct sheet *list,
 	return cells;
 }
 
-enum err invitations_extend(const struct cli *cli,
-			    const struct invitations *all,
-			    const struct sheet *list,
-			    const struct additions *added, const char *url,
-			    const struct hash *genesis, struct err_text *text)
+/* The cells of columns that the list lacks stay. Takes ownership of `link`,
+ * which is NULL to keep the row's link. */
+static void correct_row(json_t *cells, const struct sheet *file,
+			const struct sheet *list, size_t row, json_t *link)
+{
+	for (unsigned i = 0; i < sheet_width(file); i++) {
+		const unsigned at = matching_column(list, file, i);
+
+		if (is_link_column(file, i) && link)
+			json_array_set(cells, i, link);
+		else if (!is_link_column(file, i) && at < sheet_width(list))
+			json_array_set_new(
+				cells, i,
+				json_string(sheet_field(list, row, at)));
+	}
+	json_decref(link);
+}
+
+static json_t *link_for(const struct cli *cli, const struct sheet *list,
+			size_t row, const char *url, const struct hash *genesis)
+{
+	char *name =
+		cli_flag(cli, "suggest-names") ? people_name(list, row) : NULL;
+	json_t *link = new_link(url, genesis, name);
+
+	free(name);
+	return link;
+}
+
+enum err invitations_check_columns(const struct invitations *all,
+				   const struct sheet *list,
+				   struct err_text *text)
 {
 	const struct sheet *file = all->sheet;
-	json_t *rows;
 
 	for (unsigned i = 0; i < sheet_width(list); i++)
 		if (matching_column(file, list, i) == sheet_width(file))
@@ -356,18 +367,36 @@ enum err invitations_extend(const struct cli *cli,
 				"%s has no column \"%.70s\"; add it there, or "
 				"remove it from the list",
 				sheet_origin(file), sheet_header(list, i));
-	if (cli->dry_run)
-		return ERR_OK;
-	rows = existing_rows(file);
-	for (size_t i = 0; i < added->count; i++) {
-		const size_t row = added->rows[i];
-		char *name = cli_flag(cli, "suggest-names")
-				     ? people_name(list, row)
-				     : NULL;
+	return ERR_OK;
+}
 
-		json_push(rows, added_row(file, list, row,
-					  new_link(url, genesis, name)));
-		free(name);
+enum err invitations_update(const struct cli *cli,
+			    const struct invitations *all,
+			    const struct sheet *list,
+			    const struct additions *added,
+			    enum correction_step step, const char *url,
+			    const struct hash *genesis, struct err_text *text)
+{
+	const struct sheet *file = all->sheet;
+	const bool makes_links = step == CORRECTION_REPLACE;
+	json_t *rows = existing_rows(file);
+
+	for (size_t i = 0; i < added->correction_count; i++) {
+		const struct correction *c = &added->corrections[i];
+
+		if (c->step == step)
+			correct_row(json_array_get(rows, c->file_row + 1), file,
+				    list, c->row,
+				    makes_links ? link_for(cli, list, c->row,
+							   url, genesis)
+						: NULL);
+	}
+	for (size_t i = 0; makes_links && i < added->count; i++) {
+		const size_t row = added->rows[i];
+
+		json_push(rows,
+			  added_row(file, list, row,
+				    link_for(cli, list, row, url, genesis)));
 	}
 	return write_file(cli, sheet_origin(file), true, rows, text);
 }

@@ -3,7 +3,7 @@
  *
  * The file is meant as input for a mail merge. It is the only copy of the
  * secret links and the only record of who received which invitation, so
- * rows are only ever added.
+ * no row is deleted, and only a link that does not work is replaced.
  *
  * A review file has the invitations' public keys instead of the links, so it
  * can be given to the other registrars. */
@@ -37,15 +37,17 @@ enum err invitations_create(const struct cli *cli, const char *path,
 			    const struct hash *genesis,
 			    struct err_text *text) MUST_USE;
 
-/* Add these rows of the list, with new links, to the file that `all` was read
- * from. ERR_USAGE if it lacks one of their columns. A dry run writes nothing.
- */
-enum err invitations_extend(const struct cli *cli,
-			    const struct invitations *all,
-			    const struct sheet *list,
-			    const struct additions *added, const char *url,
-			    const struct hash *genesis,
-			    struct err_text *text) MUST_USE;
+/* ERR_USAGE if the file lacks one of the list's columns. */
+enum err invitations_check_columns(const struct invitations *all,
+				   const struct sheet *list,
+				   struct err_text *text) MUST_USE;
+/* Store the corrections at `step` in the file that `all` was read from. With
+ * CORRECTION_REPLACE, they get new links, and the list's new rows are added. */
+enum err
+invitations_update(const struct cli *cli, const struct invitations *all,
+		   const struct sheet *list, const struct additions *added,
+		   enum correction_step step, const char *url,
+		   const struct hash *genesis, struct err_text *text) MUST_USE;
 
 /* Read an invitation file. ERR_MALFORMED if it is invalid or has links to
  * another network. Call invitations_fini() even after an error. */
@@ -67,8 +69,5 @@ void invitations_fini(struct invitations *all);
 bool invitations_is_secret(const char *cell);
 /* The link, or in a review file the public key. */
 const char *invitations_link(const struct invitations *all, size_t row);
-/* Whether the file was created from exactly this list. */
-bool invitations_are_of(const struct invitations *all,
-			const struct sheet *list);
 
 #endif

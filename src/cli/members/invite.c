@@ -7,6 +7,8 @@
 
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
+#include "cli/core/people.h"
+#include "cli/members/corrections.h"
 #include "cli/members/explain.h"
 #include "cli/core/render.h"
 #include "cli/members/invitations.h"
@@ -35,6 +37,8 @@ struct inviting {
 	size_t unsent;		/* count of unsent keys, first in file.keys */
 	size_t lapsed; /* sent before, and expired or withdrawn since */
 	json_t *acts;  /* proposed by this run, or still pending */
+	json_t *links; /* new links after corrections, or NULL */
+	struct secret_key *key; /* the registrar's, once it is needed */
 };
 
 /* --- Options --- */
@@ -101,6 +105,31 @@ static int check_registrar(struct cli *cli)
 	return failed;
 }
 
+static int open_key(struct inviting *v)
+{
+	struct cli *cli = v->cli;
+	const int failed =
+		v->key ? CLI_EXIT_OK
+		       : cli_open_key(cli, cli_option(cli, "as"), &v->key);
+
+	cli->signer_key = v->key;
+	return failed;
+}
+
+static int compare_list(struct inviting *v)
+{
+	const int failed = v->url[0] ? open_key(v) : CLI_EXIT_OK;
+
+	if (failed)
+		return failed;
+	json_auto_t *roster =
+		site_read_roster(v->cli, v->url, v->key, &v->genesis);
+
+	return additions_find(v->cli, &v->added, v->list,
+			      v->is_resumed ? v->path : NULL, roster,
+			      &v->genesis);
+}
+
 /* --- Unsent invitations --- */
 
 /* The errors of creating a file, for --dry-run. */
@@ -136,23 +165,68 @@ static void invent_keys(struct inviting *v, size_t count)
 	}
 }
 
-static enum err add_new_people(struct inviting *v, struct err_text *text)
+static int fail(const struct inviting *v, enum err e,
+		const struct err_text *text)
 {
-	enum err e;
+	return e ? cli_fail_code(v->cli, e, text->text) : CLI_EXIT_OK;
+}
 
+static enum err check_update(const struct inviting *v, struct err_text *text)
+{
 	if (!v->url[0])
-		return err_set(
-			text, ERR_USAGE,
-			"--url is required, because the list has new people");
+		return err_set(text, ERR_USAGE,
+			       "--url is required, because the list has new "
+			       "people or addresses");
 	if (v->review_path && access(v->review_path, F_OK) == 0)
 		return check_creatable(v->review_path, text);
 	site_check_url(v->cli, &v->genesis);
-	e = invitations_extend(v->cli, &v->file, v->list, &v->added, v->url,
-			       &v->genesis, text);
+	return invitations_check_columns(&v->file, v->list, text);
+}
+
+static int store(struct inviting *v, enum correction_step step)
+{
+	struct err_text text = {""};
+	enum err e = invitations_update(v->cli, &v->file, v->list, &v->added,
+					step, v->url, &v->genesis, &text);
+
 	if (e)
-		return e;
+		return fail(v, e, &text);
 	invitations_fini(&v->file);
-	return invitations_read(v->cli, &v->file, v->path, &v->genesis, text);
+	e = invitations_read(v->cli, &v->file, v->path, &v->genesis, &text);
+	return fail(v, e, &text);
+}
+
+static int update_file(struct inviting *v)
+{
+	struct err_text text = {""};
+	int failed = fail(v, check_update(v, &text), &text);
+
+	if (failed || v->cli->dry_run)
+		return failed;
+	v->cli->finalized = true; /* The next step depends on the withdrawal. */
+	if (!corrections_keep_accounts(v->cli))
+		failed = corrections_withdraw(v->cli, &v->added, v->acts);
+	return failed ? failed : store(v, CORRECTION_REPLACE);
+}
+
+/* This comes last, because no file has these links if a later step fails. */
+static int renew_links(struct inviting *v)
+{
+	const int failed = corrections_renew(v->cli, &v->added, v->url,
+					     &v->genesis, v->acts, &v->links);
+	size_t at = 0;
+
+	if (failed || !v->links)
+		return failed;
+	for (size_t i = 0; i < v->added.correction_count; i++) {
+		const struct correction *c = &v->added.corrections[i];
+
+		if (c->step == CORRECTION_RENEWED)
+			json_put(json_array_get(v->links, at++), "email",
+				 json_cstring(sheet_cell(v->list, c->row,
+							 PEOPLE_MAIL)));
+	}
+	return store(v, CORRECTION_RENEWED);
 }
 
 static int open_file(struct inviting *v)
@@ -165,7 +239,7 @@ static int open_file(struct inviting *v)
 		e = check_creatable(v->path, &text);
 		if (!e && v->review_path)
 			e = check_creatable(v->review_path, &text);
-		return e ? cli_fail_code(v->cli, e, text.text) : CLI_EXIT_OK;
+		return fail(v, e, &text);
 	}
 	if (!v->is_resumed)
 		e = invitations_create(v->cli, v->path, v->list, &v->added,
@@ -173,18 +247,12 @@ static int open_file(struct inviting *v)
 	if (!e)
 		e = invitations_read(v->cli, &v->file, v->path, &v->genesis,
 				     &text);
-	if (!e && v->is_resumed && v->list &&
-	    !invitations_are_of(&v->file, v->list)) {
-		const int failed = additions_find(v->cli, &v->added, v->list,
-						  v->path, &v->genesis);
+	if (!e && v->is_resumed &&
+	    v->added.count + v->added.correction_count > 0) {
+		const int failed = update_file(v);
 
 		if (failed)
 			return failed;
-		if (v->added.count > 0)
-			e = add_new_people(v, &text);
-	} else if (!e && v->is_resumed && v->list &&
-		   v->cli->format == FORMAT_TABLE) {
-		additions_show_none(v->cli, v->list, v->path, &v->genesis);
 	}
 	if (!e && v->review_path && v->cli->dry_run &&
 	    access(v->review_path, F_OK) != 0)
@@ -193,7 +261,7 @@ static int open_file(struct inviting *v)
 		e = invitations_create_review(v->cli, v->review_path, &v->file,
 					      &text);
 	v->unsent = v->file.count;
-	return e ? cli_fail_code(v->cli, e, text.text) : CLI_EXIT_OK;
+	return fail(v, e, &text);
 }
 
 /* Remove the invitations of `rows` from `unsent`. Returns true if any was
@@ -318,10 +386,8 @@ static int send_acts(struct inviting *v)
 	const struct key_list all =
 		payload_key_list(v->file.keys, (uint32_t)v->unsent);
 	struct cli *cli = v->cli;
-	struct secret_key *key;
-	int failed = cli_open_key(cli, cli_option(cli, "as"), &key);
+	int failed = open_key(v);
 
-	cli->signer_key = key;
 	cli->finalized = true; /* Each act needs the nonce after the last. */
 	for (uint32_t at = 0; !failed && at < all.count;
 	     at += LIMIT_INVITATIONS) {
@@ -333,8 +399,6 @@ static int send_acts(struct inviting *v)
 						     ? left
 						     : LIMIT_INVITATIONS});
 	}
-	cli->signer_key = NULL;
-	secret_key_free(&key);
 	if (failed)
 		cli_note(cli,
 			 "do not hand out the links yet; to resume, repeat the "
@@ -360,15 +424,40 @@ static void show_first_votes(struct cli *cli)
 
 static const char *renewal_advice(struct cli *cli)
 {
-	uint64_t is_protected = 0;
-
-	if (rules_param(cli, "members.protection", &is_protected) &&
-	    is_protected && explain_newest_rules(cli))
+	if (corrections_keep_accounts(cli))
 		return "renew an expired link with members link; to invite "
 		       "somebody again after a withdrawal, delete the row from "
 		       "that file, and repeat this command";
 	return "to renew a link, withdraw it if it has expired, delete its row "
 	       "from that file, and repeat this command";
+}
+
+static void show_corrections(const json_t *o)
+{
+	const uint64_t waiting = json_get_number(o, "corrections_waiting");
+	const uint64_t corrected = json_get_number(o, "corrected");
+	const json_t *links = json_object_get(o, "links");
+	const json_t *row = NULL;
+	size_t i = 0;
+
+	if (corrected > 0)
+		printf("corrected addresses: %s; %s\n", show_count(corrected),
+		       links ? "these new links void the old ones, and no file "
+			       "has them"
+			     : "their rows have new links, and the old ones no "
+			       "longer work");
+	json_array_foreach (links, i, row) {
+		char address[FILE_PATH_BYTES];
+
+		snprintf(address, sizeof(address), "%s",
+			 json_get_text(row, "email"));
+		make_harmless(address);
+		printf("%s  %s\n", address, json_get_text(row, "link"));
+	}
+	if (waiting > 0)
+		printf("addresses not corrected yet: %s; repeat this command "
+		       "once the withdrawal of the old links is approved\n",
+		       show_count(waiting));
 }
 
 static void show_invited(struct cli *cli, const json_t *o)
@@ -380,6 +469,10 @@ static void show_invited(struct cli *cli, const json_t *o)
 	size_t i;
 
 	if (cli->dry_run) {
+		if (json_get_number(o, "corrected") > 0)
+			printf("would replace %s, because of new addresses\n",
+			       show_some(json_get_number(o, "corrected"),
+					 "link"));
 		printf("would send %s; nothing was written\n",
 		       show_some(count - earlier, "invitation"));
 		return;
@@ -399,6 +492,7 @@ static void show_invited(struct cli *cli, const json_t *o)
 		printf("expired or withdrawn: %s; %s\n",
 		       show_count(json_get_number(o, "void")),
 		       renewal_advice(cli));
+	show_corrections(o);
 	if (json_get_text(o, "link")[0])
 		puts(json_get_text(o, "link"));
 }
@@ -408,6 +502,7 @@ static int emit_invited(const struct inviting *v)
 	/* A link from an earlier run may already have been handed out. */
 	const bool shows_link = !v->list && !v->cli->dry_run &&
 				v->file.count == 1 && v->unsent == 1;
+	const size_t waiting = corrections_count(&v->added, CORRECTION_WAIT);
 	json_t *o = cli_params_text("file", v->path);
 
 	json_put(o, "invitations", json_count(v->file.count));
@@ -417,6 +512,10 @@ static int emit_invited(const struct inviting *v)
 	json_put(o, "link",
 		 shows_link ? json_cstring(invitations_link(&v->file, 0))
 			    : json_null());
+	json_put(o, "corrected",
+		 json_count(v->added.correction_count - waiting));
+	json_put(o, "corrections_waiting", json_count(waiting));
+	json_object_set(o, "links", v->links);
 	return cli_emit(v->cli, o, show_invited);
 }
 
@@ -433,9 +532,8 @@ static int cmd_MEMBERS_INVITE(struct cli *cli)
 		failed = check_registrar(cli);
 	if (!failed && !v.is_resumed)
 		site_check_url(cli, &v.genesis);
-	if (!failed && !v.is_resumed && v.list)
-		failed =
-			additions_find(cli, &v.added, v.list, NULL, &v.genesis);
+	if (!failed && v.list)
+		failed = compare_list(&v);
 	if (!failed)
 		failed = open_file(&v);
 	if (!failed && v.is_resumed)
@@ -444,9 +542,14 @@ static int cmd_MEMBERS_INVITE(struct cli *cli)
 		invent_keys(&v, v.added.count);
 	if (!failed && v.unsent > 0)
 		failed = cli->dry_run ? check_acts(&v) : send_acts(&v);
+	if (!failed && !cli->dry_run)
+		failed = renew_links(&v);
 	if (!failed)
 		failed = emit_invited(&v);
-	free(v.added.rows);
+	cli->signer_key = NULL;
+	secret_key_free(&v.key);
+	additions_fini(&v.added);
+	json_decref(v.links);
 	json_decref(v.acts);
 	invitations_fini(&v.file);
 	sheet_free(&v.list);
@@ -467,6 +570,10 @@ static const struct cli_option MEMBERS_INVITE_OPTIONS[] = {
 	{"invitations", "FILE.csv", true,
 	 "Leave out the people in another registrar's review file or file of "
 	 "links"},
+	{"all-new", NULL, false,
+	 "State that the people who are reported as new were never invited; in "
+	 "a "
+	 "list that omits most known people, this includes namesakes"},
 	{"suggest-names", NULL, false,
 	 "Put each person's name into their new link, so that the web app "
 	 "offers it when they join"},
@@ -487,6 +594,8 @@ static const struct cli_field MEMBERS_INVITE_OUTPUT[] = {
 	OUT("invitations", COUNT),
 	OUT("earlier", COUNT),
 	OUT("void", COUNT),
+	OUT("corrected", COUNT),
+	OUT("corrections_waiting", COUNT),
 
 	OUT_FROM("acts", "register.act"),
 	OUT_GROUP("", TX_OUTPUT),
@@ -502,14 +611,15 @@ const struct cli_command COMMAND_MEMBERS_INVITE = {
 		   "are secret, and the file they are written to is the only "
 		   "copy. A link works once the registrars have approved its "
 		   "act. To resume an interrupted run, repeat the command with "
-		   "the same --file. With a longer list and the same --file, "
-		   "only the new people are invited. Rows with a member's name "
-		   "are left out, unless the --file is new and the list omits "
-		   "most invited members. The command prints who is new, "
-		   "changed or missing from the list, but stores no change and "
-		   "removes nobody. It contacts "
-		   "--url for at most 5 "
-		   "seconds, and warns unless it leads to this network.",
+		   "the same --file. A list is compared with that file, "
+		   "--invitations, the site's list of people and the members' "
+		   "names, and only its new people are invited. It is refused "
+		   "if earlier invitations or namesakes cannot be told apart. "
+		   "A new address for an unused link in --file voids that "
+		   "link, and gets a new one. The command prints who is new, "
+		   "changed or missing from the list, but stores no other "
+		   "change and removes nobody. It warns unless --url leads to "
+		   "this network within 5 seconds.",
 	.options = MEMBERS_INVITE_OPTIONS,
 	.output = MEMBERS_INVITE_OUTPUT,
 	.run = cmd_MEMBERS_INVITE,

@@ -2,10 +2,12 @@
  *
  * The links are printed and not stored, because a lost link is replaced by
  * running the command again. */
-#include "cli/members/register.h"
+#include "cli/members/link.h"
 
+#include "base/arena.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/members/register.h"
 #include "cli/members/site_check.h"
 #include "cli/signing/member_link.h"
 #include "cli/signing/resolve_id.h"
@@ -25,18 +27,15 @@ static int by_key(const void *a, const void *b)
 
 /* Add the member's row, with a fresh link, to `rows`. */
 static int prepare(struct cli *cli, struct renewal *out, json_t *rows,
-		   const char *word, const char *url,
+		   const struct public_key *key, const char *url,
 		   const struct hash *genesis)
 {
 	struct invitation invitation = {.genesis = *genesis};
 	json_auto_t *member = NULL;
 	char link[MEMBER_LINK_BYTES];
-	struct public_key known;
-	int failed = id_whole_account(cli, word, &known);
+	const int failed =
+		cli_call(cli, "member.get", id_params_account(key), &member);
 
-	if (!failed)
-		failed = cli_call(cli, "member.get", id_params_account(&known),
-				  &member);
 	if (failed)
 		return failed;
 	random_bytes(invitation.seed, SEED_BYTES);
@@ -55,8 +54,8 @@ static int prepare(struct cli *cli, struct renewal *out, json_t *rows,
 static int send_act(struct cli *cli, struct renewal *all, uint32_t count,
 		    json_t **sent)
 {
-	struct public_key keys[CLI_MANY];
-	uint32_t accounts[CLI_MANY];
+	struct public_key *keys = mem_alloc(count * sizeof(*keys));
+	uint32_t *accounts = mem_alloc(count * sizeof(*accounts));
 	const struct payload payload = {
 		.kind = PAYLOAD_REGISTER_ACT,
 		.register_act = {.kind = REGISTER_LINK,
@@ -73,7 +72,29 @@ static int send_act(struct cli *cli, struct renewal *all, uint32_t count,
 		accounts[i] = all[i].account;
 	}
 	cli->finalized = true; /* A link must work when it is handed out. */
-	return register_transact(cli, &payload, sent);
+	const int failed = register_transact(cli, &payload, sent);
+
+	free(keys);
+	free(accounts);
+	return failed;
+}
+
+int link_renew(struct cli *cli, const struct public_key *keys, uint32_t count,
+	       const char *url, const struct hash *genesis, json_t **sent)
+{
+	struct renewal *all = mem_alloc(count * sizeof(*all));
+	json_auto_t *rows = json_array();
+	int failed = CLI_EXIT_OK;
+
+	*sent = NULL;
+	for (uint32_t i = 0; !failed && i < count; i++)
+		failed = prepare(cli, &all[i], rows, &keys[i], url, genesis);
+	if (!failed)
+		failed = send_act(cli, all, count, sent);
+	if (!failed && *sent)
+		json_object_set(*sent, "links", rows);
+	free(all);
+	return failed;
 }
 
 static void show_links(struct cli *cli, const json_t *o)
@@ -94,8 +115,7 @@ static void show_links(struct cli *cli, const json_t *o)
 
 static int cmd_MEMBERS_LINK(struct cli *cli)
 {
-	struct renewal all[CLI_MANY];
-	json_auto_t *rows = json_array();
+	struct public_key keys[CLI_MANY];
 	json_t *sent = NULL;
 	struct hash genesis;
 	const char *url = "";
@@ -110,14 +130,11 @@ static int cmd_MEMBERS_LINK(struct cli *cli)
 	if (!failed)
 		site_check_url(cli, &genesis);
 	for (int i = 0; !failed && i < cli->word_count; i++)
-		failed = prepare(cli, &all[i], rows, cli->words[i], url,
-				 &genesis);
+		failed = id_whole_account(cli, cli->words[i], &keys[i]);
 	if (!failed)
-		failed = send_act(cli, all, (uint32_t)cli->word_count, &sent);
-	if (failed || !sent)
-		return failed;
-	json_object_set(sent, "links", rows);
-	return cli_emit(cli, sent, show_links);
+		failed = link_renew(cli, keys, (uint32_t)cli->word_count, url,
+				    &genesis, &sent);
+	return failed || !sent ? failed : cli_emit(cli, sent, show_links);
 }
 
 static const struct cli_option MEMBERS_LINK_OPTIONS[] = {

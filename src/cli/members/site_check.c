@@ -2,10 +2,12 @@
 
 #include "cli/remote/transport.h"
 #include "governance/prose.h"
+#include "http/members/roster.h"
 
 #include <stdlib.h>
 
-#define WAIT_MS 5000U
+#define WAIT_MS	       5000U
+#define ROSTER_WAIT_MS 15000U
 
 /* Returns false, with the cause in error->message, unless `t` serves the
  * network. */
@@ -39,10 +41,16 @@ static bool serves(struct transport *t, const struct hash *genesis,
 	return is_same;
 }
 
+static const char *ca_file_of(const struct cli *cli)
+{
+	const char *given = cli_option(cli, "ca-file");
+
+	return given ? given : getenv("BCAI_GOV_CA_FILE");
+}
+
 void site_check_url(struct cli *cli, const struct hash *genesis)
 {
 	const char *url = cli_option(cli, "url");
-	const char *ca_file = cli_option(cli, "ca-file");
 	struct err_text text = {""};
 	struct admin_error error;
 	struct secret_key *key;
@@ -50,9 +58,7 @@ void site_check_url(struct cli *cli, const struct hash *genesis)
 
 	if (!url)
 		return;
-	if (transport_new(&t, url,
-			  ca_file ? ca_file : getenv("BCAI_GOV_CA_FILE"),
-			  &text)) {
+	if (transport_new(&t, url, ca_file_of(cli), &text)) {
 		cli_note(cli, "warning: --url was not checked: %s", text.text);
 		return;
 	}
@@ -70,4 +76,31 @@ void site_check_url(struct cli *cli, const struct hash *genesis)
 	}
 	transport_free(&t);
 	secret_key_free(&key);
+}
+
+json_t *site_read_roster(struct cli *cli, const char *url,
+			 const struct secret_key *registrar,
+			 const struct hash *genesis)
+{
+	struct admin_error error = {.code = ERR_OK};
+	struct err_text text = {""};
+	struct transport *t = NULL;
+	json_t *roster = NULL;
+
+	if (!url[0])
+		return NULL;
+	enum err e = transport_new(&t, url, ca_file_of(cli), &text);
+
+	if (e)
+		admin_error_set(&error, e, text.text);
+	else
+		e = transport_get(t, ROSTER_ROUTE, registrar, genesis,
+				  ROSTER_WAIT_MS, &roster, &error);
+	transport_free(&t);
+	if (e) {
+		prose_fold(error.message);
+		cli_note(cli, "the site's list of people was not read (%s)",
+			 error.message);
+	}
+	return roster;
 }

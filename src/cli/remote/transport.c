@@ -15,6 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define API_PREFIX	     "/api/"
 #define ANSWER_BYTES_MAX     (32u << 20)
 #define CA_BYTES_MAX	     (16u << 20)
 #define CONNECT_MS	     10000L
@@ -144,15 +145,15 @@ static void write_query(FILE *url, const json_t *params)
 	}
 }
 
-static void aim(struct exchange *x, const struct transport *t, const char *path,
-		const json_t *query)
+static void aim(struct exchange *x, const struct transport *t,
+		const char *prefix, const char *path, const json_t *query)
 {
 	char *url = NULL;
 	size_t size;
 	FILE *out = open_memstream(&url, &size);
 
 	assert(out);
-	fprintf(out, "%s/api/%s", t->base, path);
+	fprintf(out, "%s%s%s", t->base, prefix, path);
 	write_query(out, query);
 	fclose(out);
 	curl_easy_setopt(x->easy, CURLOPT_URL, url);
@@ -378,19 +379,21 @@ static const char *header_of(const struct exchange *x, const char *name)
 		       : header->value;
 }
 
-static bool read_challenge(struct transport *t, const struct exchange *x)
+static bool take_site(struct transport *t, const struct exchange *x)
 {
 	struct transport_site *s = &t->private_site;
-	time_t date;
+	const time_t date = curl_getdate(header_of(x, "Date"), NULL);
 
-	if (!read_pass_parse_challenge(&s->site.genesis,
-				       header_of(x, "WWW-Authenticate")) ||
-	    !take_authority(&s->site, t->base))
-		return false;
-	date = curl_getdate(header_of(x, "Date"), NULL);
 	s->ahead_ms =
 		date > 0 ? (int64_t)date * 1000 - (int64_t)clock_wall_ms() : 0;
-	return true;
+	return take_authority(&s->site, t->base);
+}
+
+static bool read_challenge(struct transport *t, const struct exchange *x)
+{
+	return read_pass_parse_challenge(&t->private_site.site.genesis,
+					 header_of(x, "WWW-Authenticate")) &&
+	       take_site(t, x);
 }
 
 static bool take_challenge(struct transport *t, const struct exchange *x)
@@ -558,23 +561,32 @@ const char *transport_url(const struct transport *t)
 	return t->shown;
 }
 
+static enum err perform(struct transport *t, uint64_t timeout_ms,
+			json_t **result, struct admin_error *error)
+{
+	struct exchange *x = &t->calls;
+	CURLcode code;
+
+	*result = NULL;
+	curl_easy_setopt(x->easy, CURLOPT_TIMEOUT_MS, (long)timeout_ms);
+	code = curl_easy_perform(x->easy);
+	t->may_recover = is_transient(x, code);
+	return code ? broke(error, t, x, code)
+		    : take_answer(t, x, result, error);
+}
+
 static enum err call_once(struct transport *t, const char *method,
 			  const json_t *params, uint64_t timeout_ms,
 			  json_t **result, struct admin_error *error)
 {
 	char *body = params ? json_dumps(params, JSON_COMPACT) : NULL;
-	struct exchange *x = &t->calls;
-	CURLcode code;
+	enum err e;
 
-	*result = NULL;
-	aim(x, t, method, NULL);
-	curl_easy_setopt(x->easy, CURLOPT_TIMEOUT_MS, (long)timeout_ms);
-	curl_easy_setopt(x->easy, CURLOPT_POSTFIELDS, body ? body : "{}");
-	code = curl_easy_perform(x->easy);
+	aim(&t->calls, t, API_PREFIX, method, NULL);
+	curl_easy_setopt(t->calls.easy, CURLOPT_POSTFIELDS, body ? body : "{}");
+	e = perform(t, timeout_ms, result, error);
 	free(body);
-	t->may_recover = is_transient(x, code);
-	return code ? broke(error, t, x, code)
-		    : take_answer(t, x, result, error);
+	return e;
 }
 
 enum err transport_call(struct transport *t, const char *method,
@@ -588,6 +600,29 @@ enum err transport_call(struct transport *t, const char *method,
 			return error->code;
 	}
 	return ERR_OK;
+}
+
+/* The first request, without a pass, returns the time of the site's clock. */
+enum err transport_get(struct transport *t, const char *route,
+		       const struct secret_key *key, const struct hash *genesis,
+		       uint64_t timeout_ms, json_t **result,
+		       struct admin_error *error)
+{
+	struct exchange *x = &t->calls;
+	struct err_text text = {""};
+	enum err e;
+
+	curl_easy_setopt(x->easy, CURLOPT_HTTPGET, 1L);
+	aim(x, t, "", route, NULL);
+	e = perform(t, timeout_ms, result, error);
+	if (e != ERR_PASS_REQUIRED || !take_site(t, x))
+		return e;
+	t->private_site.site.genesis = *genesis;
+	e = sign_pass(t, key, &text);
+	if (e)
+		return admin_error_set(error, e, text.text);
+	aim(x, t, "", route, NULL);
+	return perform(t, timeout_ms, result, error);
 }
 
 bool transport_may_recover(const struct transport *t)
@@ -704,7 +739,7 @@ static struct stream *stream_open(struct transport *t, const json_t *params)
 			s->headers = curl_slist_append(s->headers, h->data);
 	}
 	exchange_init(&s->exchange, t);
-	aim(&s->exchange, t, "events", params);
+	aim(&s->exchange, t, API_PREFIX, "events", params);
 	curl_easy_setopt(s->exchange.easy, CURLOPT_HTTPHEADER, s->headers);
 	curl_easy_setopt(s->exchange.easy, CURLOPT_WRITEFUNCTION, on_events);
 	curl_easy_setopt(s->exchange.easy, CURLOPT_WRITEDATA, s);

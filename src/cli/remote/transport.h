@@ -42,6 +42,12 @@ const struct transport_site *transport_private_site(const struct transport *t);
 enum err transport_call(struct transport *t, const char *method,
 			const json_t *params, uint64_t timeout_ms,
 			json_t **result, struct admin_error *error) MUST_USE;
+/* Get a JSON document outside the API, such as "/people", that needs a pass of
+ * `key` even on a public site. */
+enum err transport_get(struct transport *t, const char *route,
+		       const struct secret_key *key, const struct hash *genesis,
+		       uint64_t timeout_ms, json_t **result,
+		       struct admin_error *error) MUST_USE;
 /* Whether the last call or subscription failed in a way that a restart or an
  * overload explains, unlike an unknown host or an invalid certificate. */
 bool transport_may_recover(const struct transport *t);

@@ -78,14 +78,14 @@ def test_lists_invite(context: Any) -> None:
         path = save(context, case.text)
         check_messages(case, club.node.cli(
             "members", "invite", "--as", "ana", "--url", URL, "--from", path, "--file",
-            f"{path}.csv", "--suggest-names", expect=0 if case.names else 1))
+            f"{path}.csv", "--suggest-names", "--all-new", expect=0 if case.names else 1))
         if case.names:
             links = [row["invitation_link"] for row in rows_of(read(f"{path}.csv"))]
             expect(case.text, [bytes.fromhex("".join(link.split("/join/")[1].split("/")[2:]))
                                .decode() for link in links], case.names)
 
     path = save(context, "name\nAnn\nBo\nCy\n")
-    club.invite("--from", path, "--file", f"{path}.csv")
+    club.invite("--from", path, "--file", f"{path}.csv", "--all-new")
     links = [row["invitation_link"] for row in rows_of(read(f"{path}.csv"))]
     names = ["Éva Kovács", "eva kovacs", "Søren"]
     for number, (link, name) in enumerate(zip(links, names, strict=True)):
@@ -105,7 +105,7 @@ def test_lists_mail(context: Any) -> None:
             if not (case.names and case.mails):
                 continue
             links = mailer.folder / "links.csv"
-            club.invite("--from", save(context, case.text), "--file", links)
+            club.invite("--from", save(context, case.text), "--file", links, "--all-new")
             problems = mailer.run("--once", expect=None)["problems"]
             links.unlink()
             is_ambiguous = "whichMail" in case.messages

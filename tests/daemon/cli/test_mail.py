@@ -125,10 +125,9 @@ def check_invitations(club, mailer, server):
     """Returns the links by address."""
     people, path = club.folder / "people.csv", mailer.folder / "links.csv"
     people.write_text("Name;E-Mail;Sprache\nÉva Kovács;eva@example.org;Deutsch\n"
-                      "ben;ben@example.org;\n"
                       "ben;other-ben@example.org;fr\nGus;gone@example.org;\n"
                       "Hal;full@example.org;\nIda;spam@example.org;\n", "utf-8")
-    club.invite("--from", people, "--file", path)
+    club.invite("--from", people, "--file", path, "--all-new")
     links = {row["E-Mail"]: row["invitation_link"]
              for row in csv.DictReader(path.read_text("utf-8-sig").splitlines())}
     assert "5 invitations not in the register yet" in mailer.prints("--once")

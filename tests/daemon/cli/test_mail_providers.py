@@ -85,7 +85,7 @@ def test_dead_addresses_are_a_warning(context):
         people = site.home / "people.csv"
         people.write_text("name,email\n" + "".join(f"{to.split('@')[0]},{to}\n" for to in addresses))
         site.act("members", "invite", "--from", people, "--url", "http://localhost:8080",
-                 "--file", site.folder / f"mail/{addresses[0]}.csv")
+                 "--file", site.folder / f"mail/{addresses[0]}.csv", "--all-new")
 
     def attempts_after(seconds):
         nonlocal now_s

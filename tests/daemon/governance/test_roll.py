@@ -1,6 +1,6 @@
 """The roll on the command line, and invitations from a list that grows."""
 
-import os
+import pathlib
 import subprocess
 from typing import Any
 
@@ -67,11 +67,11 @@ def test_longer_list(context: Any) -> None:
     people.write_text("name,email\nZoë,z@x.org\nBo,b@x.org\nAl,a@x.org\n=Cy,\n")
     club.run(*words)
     before = rows_of(links.read_text())
-    people.write_text("email;name\nb2@x.org;Bo\nZ@x.org;ZOË\nb@x.org;Bo\nnew@x.org;Al\n"
+    people.write_text("email;name\nb2@x.org;Bo\nZ@x.org;ZOË\nb@x.org;Bo\n;Al\n"
                       "z@x.org;Max\n;=Cy\n")
     club.expect_text([*words, "--dry-run"], "would send 2 invitations")
     expect("after a dry run", rows_of(links.read_text()), before)
-    club.expect_text(words, "6 secret links", "4 sent by an earlier run", "not invited again")
+    club.expect_text(words, "6 secret links", "4 sent by an earlier run")
     after = rows_of(links.read_text())
     expect("the old rows", after[:4], before)
     expect("the new rows", [(row["name"], row["email"]) for row in after[4:]],
@@ -79,25 +79,23 @@ def test_longer_list(context: Any) -> None:
     expect("who may read it", links.stat().st_mode & 0o777, 0o600)
     expect("a repetition", (club.run(*words)["earlier"], club.acts()), (6, [2, 1]))
     club.members("accept", after[5]["invitation_link"], "--as", "max", "--name", "Max")
-    club.expect_text([*words[:-1], club.folder / "more.csv", "--dry-run"],
-                     "a member already has this name")
+    refuses(club.node.cli, [(list(map(str, [*words[:-1], club.folder / "more.csv", "--dry-run"])), 3,
+                             "5 earlier invitations")])
     people.write_text("name,phone\nAl,1\nNew,2\n")
     refuses(club.node.cli, [(list(map(str, words)), 3, 'no column "phone"')])
 
 
 @pytest.mark.parametrize("threshold", [1, 2])
 def test_list_with_another_file(context: Any, threshold: int) -> None:
-    """Unused and unapproved invitations cause a warning, and a person can still stop."""
+    """Unused and unapproved invitations stop another file, whatever `--yes` answers."""
     club = cooperative(context, threshold)
-    people, second = club.folder / "people.csv", club.folder / "second.csv"
-    people.write_text("name\nAl\nBo\n")
+    people, first, second = (str(club.folder / f"{name}.csv") for name in ("people", "first", "second"))
+    pathlib.Path(people).write_text("name\nAl\nBo\n", "utf-8")
     words = ["members", "invite", "--as", "ana", "--url", URL, "--from", people, "--file"]
-    club.expect_text([*words, club.folder / "first.csv"], absent=["SECOND VOTE"])
-    keyboard, terminal = os.openpty()
-    with open(keyboard, "wb", 0) as typed, open(terminal, "r+b", 0) as tty:
-        typed.write(b"n\n")
-        declined = subprocess.run(
-            [f"{club.net.build}/bcai-gov", "--socket", club.node.socket, "--keys", club.net.keys,
-             *words, second], stdin=tty, stdout=tty, stderr=tty, timeout=60, check=False)
-    assert (declined.returncode, second.exists(), club.acts()) == (3, False, [1])
-    club.expect_text([*words, second], "at least 2 invitations", "SECOND VOTE", "2 secret links")
+    club.run(*words, first)
+    refuses(club.node.cli, [([*words, second, *more], 3, "2 earlier invitations") for more in ([], ["--yes"])])
+    assert (pathlib.Path(second).exists(), club.acts()) == (False, [1])
+    assert club.run(*words, second, "--invitations", first)["invitations"] == 0
+    pathlib.Path(people).write_text("name\nCy\n", "utf-8")
+    refuses(club.node.cli, [([*words, second], 3, "2 earlier invitations")])
+    assert club.run(*words, second, "--all-new")["invitations"] == 1
