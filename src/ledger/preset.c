@@ -137,6 +137,8 @@ void preset_apply_founding(struct genesis *genesis, enum preset preset)
 	p->value[PARAM_TRUSTEE_WORK] = NEW_WORK_PER_MS;
 	if (p->value[PARAM_MEMBERS_EQUAL]) {
 		p->value[PARAM_MEMBERS_PROTECTION] = 1;
+		p->value[PARAM_DETECT_SWING_ACCOUNTS] = 0;
+		p->value[PARAM_DETECT_SNIPE_ACCOUNTS] = 0;
 		return;
 	}
 	set_for_all_types(p, PARAM_TYPE_MECHANISM, MECHANISM_TOKEN);

@@ -105,6 +105,8 @@ def test_an_association_is_the_same_in_every_way(context):
     assert founder.init(*words) == founder.make(*words) == site
     assert [site[name] for name in ("members.protection", "trustee.work_per_ms", "strangers",
                                     "access")] == [1, 16, "refuse", "members"]
+    assert [site[name] for name in ("detect.swing_accounts", "detect.snipe_accounts",
+                                    "standard.late_window_bp")] == [0, 0, 1250]
 
 
 def test_one_vote_per_member_is_protected_and_private(context):
