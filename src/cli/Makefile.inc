@@ -293,6 +293,8 @@ libcli_a_SOURCES = \
 	src/cli/signing/nonce.c src/cli/signing/nonce.h \
 	src/cli/signing/obstacle.c \
 	src/cli/signing/obstacle.h \
+	src/cli/signing/overlaps.c src/cli/signing/overlaps.h \
+	src/cli/signing/last_registrar.c src/cli/signing/last_registrar.h \
 	src/cli/signing/payment_list.c src/cli/signing/payment_list.h \
 	src/cli/signing/pending_key.c src/cli/signing/pending_key.h \
 	src/cli/signing/sealing.c src/cli/signing/sealing.h \

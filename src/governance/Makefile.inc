@@ -169,6 +169,7 @@ libgovernance_a_SOURCES = \
 	src/governance/offices/nominations.c src/governance/offices/seats.c \
 	src/governance/offices/shortlist.c \
 	src/governance/offices/scope.c \
+	src/governance/offices/overlaps.c src/governance/offices/overlaps.h \
 	src/governance/offices/dismissals.c src/governance/offices/founding.c \
 	src/governance/offices/handover.c src/governance/offices/replacement.c \
 	src/governance/offices/founding.h src/governance/offices/run_off.c \

@@ -510,6 +510,8 @@ void deposit_burn(struct governance *g, struct entry *e, uint64_t height);
 
 /* The tally of a vote has changed: its end may move. */
 void vote_changed(struct governance *g, struct entry *e, uint64_t time_ms);
+/* The end that vote_delay gives a vote. */
+uint64_t vote_delayed_end_ms(const struct proposal *p);
 /* Prolong a vote by its late window; false when it cannot last longer. */
 bool vote_delay(struct governance *g, struct entry *e);
 /* Lengthen the voting period itself, which also moves the late window. */

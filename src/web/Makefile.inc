@@ -240,6 +240,8 @@ WEB_FILES = \
 	src/web/parts/filter.js \
 	src/web/parts/first-steps.js \
 	src/web/parts/forecast.js \
+	src/web/parts/last-registrar.js \
+	src/web/parts/overlaps.js \
 	src/web/parts/form.js \
 	src/web/parts/frame.js \
 	src/web/parts/gate.js \

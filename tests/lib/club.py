@@ -68,6 +68,15 @@ class Club:
         self.net.wait_state(number, "voting")
         return number
 
+    def submit_offline(self, *words):
+        """Sign for ana without the node, so that no forecast refuses the proposal, and send it."""
+        nonce = self.run("proposal", "submit", "--as", "ana", "--title", "A roof", "--draft",
+                         "--dry-run")["nonce"]
+        signed = self.net.cli(
+            "--socket", str(self.folder / "absent.sock"), *map(str, words), "--dry-run", "--nonce",
+            nonce, "--genesis-hash", self.node.status()["genesis_hash"], expect=0)
+        self.run("tx", "submit", signed.data["raw"])
+
     def carry(self, number, voters=BOARD):
         self.net.wait_state(number, "voting")
         self.net.vote([str(number), "for"], voters)

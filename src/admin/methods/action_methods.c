@@ -10,6 +10,8 @@
 #include "base/arena.h"
 #include "base/hex.h"
 #include "base/hidden_list.h"
+#include "governance/offices/overlaps.h"
+#include "governance/proposals/contents.h"
 #include "governance/proposals/execute.h"
 #include "governance/prose.h"
 #include "ledger/ledger.h"
@@ -174,6 +176,40 @@ static json_t *refusal_value(enum err e, const struct err_text *text)
 	return o;
 }
 
+static json_t *overlap_value(struct rpc_call *call, const struct overlap *x)
+{
+	json_t *o = json_object();
+
+	json_put(o, "proposal", json_count(x->proposal));
+	put_title(call, o,
+		  governance_proposal(call_governance(call), x->proposal));
+	json_put(o, "action", json_count(x->place + 1));
+	if (x->can_combine) {
+		size_t size = 0;
+		uint8_t *layout = contents_pack(
+			&(struct action_list){&x->combined, 1}, &size);
+
+		json_put(o, "combined", json_hex(layout, size));
+		free(layout);
+	}
+	return o;
+}
+
+static void put_overlaps(struct rpc_call *call,
+			 const struct action_list *actions)
+{
+	struct overlap *all = mem_alloc(OVERLAPS_MAX * sizeof(*all));
+	const uint32_t count =
+		overlaps_find(all, call_governance(call), actions);
+	json_t *rows = count > 0 ? json_array() : NULL;
+
+	for (uint32_t i = 0; i < count; i++)
+		json_push(rows, overlap_value(call, &all[i]));
+	if (rows)
+		json_put(call->result, "undoes", rows);
+	free(all);
+}
+
 enum err rpc_PROPOSAL_PREVIEW_handler(struct rpc_call *call)
 {
 	struct preview *p = mem_alloc(sizeof(*p));
@@ -223,6 +259,8 @@ enum err rpc_PROPOSAL_PREVIEW_handler(struct rpc_call *call)
 					       call_governance(call), p->x.type,
 					       &p->actions);
 		put_repeats(call, call->result, p);
+		if (!refused && !p->x.decided)
+			put_overlaps(call, &p->actions);
 		if (is_valid)
 			put_concentration(call, call->result,
 					  &p->enacted.actions);

@@ -48,6 +48,16 @@ static void put_refusals(json_t *o, const struct vote_forecast *f)
 	json_put(o, "new_keys", json_count(f->new_keys));
 }
 
+void put_expected_end(json_t *o, const struct governance *g,
+		      const struct proposal *p)
+{
+	const uint64_t end_ms =
+		p->state == STATE_VOTING ? forecast_end_ms(g, p) : 0;
+
+	if (end_ms > p->voting_end_ms)
+		json_put(o, "expected_end_ms", json_u64(end_ms));
+}
+
 /* Until voting opens, the tally refers to the members who have joined, because
  * only their number has a proof. */
 void put_forecast(struct rpc_call *call, const struct proposal *p)
@@ -119,6 +129,7 @@ static json_t *forecast_value(const struct governance *g,
 		 awaited_value(governance_proposal(g, f->awaited)));
 	json_put(o, "lacks_candidates", json_boolean(f->lacks_candidates));
 	json_put(o, "provisional", json_boolean(f->is_provisional));
+	json_put(o, "blocked", json_boolean(f->is_blocked));
 	return o;
 }
 

@@ -2,6 +2,7 @@
  * screen. */
 #include "admin/json/hidden_json.h"
 #include "admin/json/thresholds_json.h"
+#include "admin/methods/forecast_methods.h"
 #include "admin/methods/overview_text.h"
 
 #include "admin/methods/values.h"
@@ -96,6 +97,7 @@ static json_t *vote_value(struct rpc_call *call, uint32_t number)
 		 json_count(index_turnout(governance_index(g), number)));
 	json_put(row, "standing", json_string(standing_of(tally)));
 	json_put(row, "tally", tally);
+	put_expected_end(row, g, p);
 	return row;
 }
 

@@ -59,6 +59,17 @@
 			CSV_OMITTED                                            \
 	}
 
+#define FIELD_EXPECTED_END(prefix)                                             \
+	{                                                                      \
+		prefix "expected_end_ms", "time or absent", UNIT_TIME,         \
+			"End of an open vote if no further ballot is cast, "   \
+			"without a "                                           \
+			"proof; absent unless a detector alert or missing "    \
+			"attendance "                                          \
+			"would extend it",                                     \
+			CSV_OMITTED                                            \
+	}
+
 /* The fields of `cannot_pass`. */
 #define FIELDS_CANNOT_PASS                                                     \
 	{"cannot_pass.cause", "vote_obstacle or absent", UNIT_NONE,            \

@@ -193,6 +193,9 @@ static const struct rpc_field FORECAST_RESULT[] = {
 	 "True if a submitted election is cancelled unless somebody stands"},
 	{"provisional", "boolean", UNIT_NONE,
 	 "True if a pending decision or register act can change the forecast"},
+	{"blocked", "boolean", UNIT_NONE,
+	 "True if clients refuse to submit it, because of `cannot_pass` or "
+	 "`awaits` (meetings.md 7.3)"},
 	FIELDS_END};
 
 RPC_METHOD(MEETING_FORECAST, "meeting.forecast", RPC_READ, RPC_PUBLIC,

@@ -1,6 +1,8 @@
 /* Descriptors of the methods for the node and its monitoring. */
 #include "admin/schema/descriptor.h"
 
+#include "admin/schema/call_fields.h"
+
 static const struct rpc_field NODE_STATUS_RESULT[] = {
 	{"version", "string", UNIT_NONE, "Software version of the node"},
 	{"chain_id", "string", UNIT_NONE, "Network name"},
@@ -183,6 +185,7 @@ static const struct rpc_field NODE_OVERVIEW_RESULT[] = {
 	{"votes[].title", "string", UNIT_TEXT, "Title of the proposal"},
 	{"votes[].voting_end_ms", "time", UNIT_TIME,
 	 "Time at which voting ends"},
+	FIELD_EXPECTED_END("votes[]."),
 	{"votes[].turnout_ppm", "number", UNIT_PPM,
 	 "Voting power cast, in millionths of the eligible total"},
 	{"votes[].standing", "string", UNIT_NONE,

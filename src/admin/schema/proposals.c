@@ -309,6 +309,20 @@ static const struct rpc_field PROPOSAL_PREVIEW_RESULT[] = {
 	{"repeats[].option", "number or absent", UNIT_ID,
 	 "In an election without winners: the option that repeats it, numbered "
 	 "from 1. Each such option has its own row"},
+	{"undoes[]", "object or absent", UNIT_NONE,
+	 "Up to 16 pending proposals whose change to an office the actions "
+	 "would undo; absent if there is none, or after the submission",
+	 CSV_OMITTED},
+	{"undoes[].proposal", "number or absent", UNIT_ID,
+	 "Number of the pending proposal", CSV_OMITTED},
+	{"undoes[].title", "string or absent", UNIT_TEXT, "Its title",
+	 CSV_OMITTED},
+	{"undoes[].action", "number or absent", UNIT_ID,
+	 "The action that would undo it, numbered from 1", CSV_OMITTED},
+	{"undoes[].combined", "hex or absent", UNIT_NONE,
+	 "An encoded list with one action, which replaces that action and "
+	 "includes the pending change; absent if no action can include it",
+	 CSV_OMITTED},
 	{"concentration", "object or absent", UNIT_NONE,
 	 "A validator that would have at least one third of the weight after "
 	 "the actions, and could halt the network alone; absent if there is "
@@ -358,6 +372,7 @@ static const struct rpc_field TALLY_GET_RESULT[] = {
 	{"voting_end_ms", "time or null", UNIT_TIME,
 	 "Time at which voting ended or is scheduled to end; null if not yet "
 	 "known"},
+	FIELD_EXPECTED_END(""),
 	{"ended_ms", "time or null", UNIT_TIME,
 	 "Time at which the proposal reached its final state; null until then"},
 	{"snapshot_height", "decimal", UNIT_HEIGHT,

@@ -45,6 +45,7 @@ static const struct rpc_field PROPOSAL[] = {
 	{"voting_end_ms", "time or null", UNIT_TIME,
 	 "Time at which voting ended or is scheduled to end; null if not yet "
 	 "known"},
+	FIELD_EXPECTED_END(""),
 	{"execute_after_ms", "time or null", UNIT_TIME,
 	 "End of the timelock, or of the wait for appeals; null unless the "
 	 "proposal has passed and was queued"},

@@ -1,4 +1,5 @@
 #include "cli/fleet/frame.h"
+#include "cli/governance/tally.h"
 
 #include "base/clock.h"
 
@@ -226,8 +227,7 @@ static void put_votes(struct canvas *c, const json_t *overview, size_t margin)
 			   json_get_text(vote, "standing"),
 			   show_ppm(json_get_number(vote, "turnout_ppm")),
 			   show_duration(clock_span_ms(
-				   now_ms,
-				   json_get_number(vote, "voting_end_ms"))));
+				   now_ms, tally_shown_end_ms(vote))));
 		canvas_end_line(c);
 	}
 }

@@ -520,13 +520,19 @@ static const char *proposer_text(struct cli *cli, const json_t *row)
 	return show_account(cli, json_get_text(row, "proposer"));
 }
 
+static const char *end_text(struct cli *cli, const json_t *row)
+{
+	(void)cli;
+	return show_time(tally_shown_end_ms(row));
+}
+
 static void show_proposals(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
 		{"#", "proposal", CELL_NUMBER, NULL},
 		{"STATE", "state", CELL_TEXT, state_text},
 		{"TYPE", "type", CELL_TEXT, type_text},
-		{"VOTING ENDS", "voting_end_ms", CELL_UNIT, NULL},
+		{"VOTING ENDS", "voting_end_ms", CELL_UNIT, end_text},
 		{"TURNOUT", "turnout_ppm", CELL_UNIT, NULL},
 		{"PROPOSER", "proposer", CELL_TEXT, proposer_text},
 		{"TITLE", "title", CELL_TEXT, NULL},
@@ -778,7 +784,7 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	    !json_get_flag(p, "awaits_chair"))
 		printf("voting    %s to %s\n",
 		       show_time(json_get_number(p, "voting_start_ms")),
-		       show_time(json_get_number(p, "voting_end_ms")));
+		       show_time(tally_shown_end_ms(p)));
 	if (strcmp(json_get_text(p, "state"), "draft") == 0)
 		printf("expires   %s\n",
 		       show_time(json_get_number(p, "expires_ms")));

@@ -550,6 +550,18 @@ void tally_show_overdue(struct cli *cli, const json_t *o, int indent)
 		       "overdue", overdue_outlook(cli));
 }
 
+uint64_t tally_shown_end_ms(const json_t *vote)
+{
+	const uint64_t end_ms = json_get_number(vote, "voting_end_ms");
+	const uint64_t expected_ms = json_get_number(vote, "expected_end_ms");
+	const json_t *tally = json_object_get(vote, "tally");
+	const json_t *terms = tally ? tally : vote;
+	const bool is_short = json_get_number(terms, "continuation_ms") > 0 &&
+			      json_get_number(terms, "continued_from_ms") == 0;
+
+	return expected_ms > end_ms && !is_short ? expected_ms : end_ms;
+}
+
 /* The proposal's record does not show whether ballots or an alert moved the
  * end, and it shows a halt only for a vote with a fixed end. */
 static void show_extension(struct cli *cli, const json_t *o)
@@ -563,6 +575,12 @@ static void show_extension(struct cli *cli, const json_t *o)
 		printf("extended  by %s, after a late change of outcome or a "
 		       "detector alert\n",
 		       show_duration(json_get_number(o, "extended_ms")));
+	if (tally_shown_end_ms(o) > json_get_number(o, "voting_end_ms"))
+		printf("forecast  that end includes the extension by a "
+		       "detector "
+		       "alert; further ballots can close the vote as early as "
+		       "%s\n",
+		       show_time(json_get_number(o, "voting_end_ms")));
 }
 
 /* The verdict below a proposal's headline is computed from its nested tally. */
@@ -610,7 +628,7 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 		show_when("opens", json_get_number(o, "voting_start_ms"),
 			  false);
 	else if (strcmp(state, "voting") == 0)
-		show_when("closes", json_get_number(o, "voting_end_ms"), false);
+		show_when("closes", tally_shown_end_ms(o), false);
 	else if (closed_ms(o) > 0 && saved_responses_are_used())
 		printf("   closed %s", show_time(closed_ms(o)));
 	else if (closed_ms(o) > 0)

@@ -19,6 +19,10 @@ void tally_show_contents(struct cli *cli, const json_t *o,
 /* If the proposal ended before voting opened, print that and return true. It
  * has no voting-power snapshot, so its totals would be today's. */
 bool tally_show_unopened(const json_t *o);
+/* The end of voting that people see in a row or a tally: the scheduled end, or
+ * the later end that a detector alert would cause. A short vote that needs
+ * attendance keeps its scheduled end, because ballots usually confirm it. */
+uint64_t tally_shown_end_ms(const json_t *vote);
 /* The field `forecast` of a vote that has not opened. */
 void tally_show_forecast(struct cli *cli, const json_t *forecast, bool explain);
 /* Print a tally.get result. `explain` adds the lines of --explain. */

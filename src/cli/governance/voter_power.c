@@ -159,8 +159,7 @@ static void show_heading(const json_t *vote)
 		printf("opens       %s\n",
 		       show_time(json_get_number(vote, "voting_start_ms")));
 	else if (strcmp(state, "voting") == 0)
-		printf("open until  %s\n",
-		       show_time(json_get_number(vote, "voting_end_ms")));
+		printf("open until  %s\n", show_time(tally_shown_end_ms(vote)));
 	else
 		printf("state       %s\n", state);
 	if (*json_get_text(vote, "privacy"))

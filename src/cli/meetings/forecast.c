@@ -127,6 +127,51 @@ void forecast_show_call(struct cli *cli, const struct payload_meeting *call)
 	}
 }
 
+/* Takes ownership of `params`. */
+static int check_item(struct cli *cli, json_t *params, size_t place)
+{
+	json_auto_t *f = rules_lookup(cli, "meeting.forecast", params);
+	char subject[sizeof("item 18446744073709551615")];
+
+	(void)snprintf(subject, sizeof(subject), "item %zu", place + 1);
+	return obstacle_refuse(cli, f, subject);
+}
+
+/* The agenda of a postponement is fixed, and its old meeting may already be
+ * cancelled, so its approval is never refused. */
+static int check_approval(struct cli *cli, uint32_t number)
+{
+	json_auto_t *meeting = rules_lookup(
+		cli, "meeting.get", cli_params_number("meeting", number));
+	const json_t *agenda = json_object_get(meeting, "agenda");
+	int failed = CLI_EXIT_OK;
+
+	if (json_get_number(meeting, "postponed_from") > 0)
+		return CLI_EXIT_OK;
+	for (size_t i = 0; !failed && i < json_array_size(agenda); i++)
+		failed = check_item(
+			cli,
+			cli_params_number(
+				"proposal",
+				json_get_number(json_array_get(agenda, i),
+						"proposal")),
+			i);
+	return failed;
+}
+
+int forecast_check(struct cli *cli, const struct payload_meeting *step)
+{
+	int failed = CLI_EXIT_OK;
+
+	if (step->step == MEETING_APPROVE)
+		return check_approval(cli, step->meeting);
+	for (uint32_t i = 0;
+	     !failed && step->step == MEETING_CALL && i < step->item_count; i++)
+		failed = check_item(
+			cli, params_of(&step->items[i], step->starts_ms), i);
+	return failed;
+}
+
 void forecast_show_agenda(struct cli *cli, const json_t *meeting)
 {
 	const json_t *agenda = json_object_get(meeting, "agenda");

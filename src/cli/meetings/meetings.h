@@ -60,8 +60,11 @@ int voters_print(struct cli *cli, const json_t *agenda);
 
 /* Print the quorum and the voters of each item of a call, to standard error. */
 void forecast_show_call(struct cli *cli, const struct payload_meeting *call);
-/* The same for the unopened items in a result of meeting.get, to standard
- * output. */
+/* Refuse a call, or the approval of a plan, with an item whose forecast is
+ * `blocked`. Returns the exit code. */
+int forecast_check(struct cli *cli, const struct payload_meeting *step);
+/* Print the forecasts of the unopened items in a result of meeting.get, to
+ * standard output. */
 void forecast_show_agenda(struct cli *cli, const json_t *meeting);
 /* Print the fates in a result of meeting.outlook to standard error, after the
  * heading, unless all items are cancelled. */

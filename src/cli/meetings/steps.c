@@ -92,11 +92,12 @@ int meeting_send(struct cli *cli, struct payload_meeting step)
 					.meeting = step};
 	json_auto_t *still_open =
 		cli_signs_offline(cli) ? NULL : outlook_confirm(cli, &step);
-	int failed = CLI_EXIT_OK;
+	int failed = cli_signs_offline(cli) ? CLI_EXIT_OK
+					    : forecast_check(cli, &step);
 
-	if (step.step == MEETING_CALL && can_present(cli))
+	if (!failed && step.step == MEETING_CALL && can_present(cli))
 		forecast_show_call(cli, &step);
-	if (step.step == MEETING_APPROVE && can_present(cli))
+	if (!failed && step.step == MEETING_APPROVE && can_present(cli))
 		failed = meeting_present_plan(cli, step.meeting);
 	if (!failed)
 		failed = cli_transact(cli, &payload, &result);

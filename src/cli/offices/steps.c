@@ -23,7 +23,8 @@ static void explain(struct cli *cli, const json_t *office,
 	if (step == OFFICE_ENDORSE && is_shortlisting)
 		cli_note(cli, "each voter can endorse only one candidate for "
 			      "the shortlist");
-	if (step == OFFICE_RESIGN && threshold > 0 &&
+	if (step == OFFICE_RESIGN &&
+	    office_kind_of(json_get_text(office, "office")) == OFFICE_COUNCIL &&
 	    office_count_holders(office) <= threshold)
 		cli_note(cli,
 			 "warning: the remaining holders cannot reach the "
@@ -128,8 +129,10 @@ const struct cli_command COMMAND_OFFICE_RESIGN = {
 	.arguments_max = 1,
 	.arguments = "OFFICE",
 	.doc = "Give up your seat in an office",
-	.details = "Takes effect immediately. The thresholds of the council "
-		   "and the registrars do not fall.",
+	.details =
+		"Takes effect immediately. The thresholds of the council "
+		"and the registrars do not fall. If too few registrars would "
+		"remain, the command needs a confirmation or --yes.",
 	.options = CLI_SIGN_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_OFFICE_RESIGN,

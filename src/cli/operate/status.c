@@ -5,6 +5,7 @@
 #include "base/hex.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/governance/tally.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 
@@ -95,7 +96,7 @@ static void show_open(const json_t *s)
 	else if (left)
 		printf("; you have not voted on %zu: ", n);
 	json_array_foreach (left, i, row) {
-		uint64_t end = json_get_number(row, "voting_end_ms");
+		uint64_t end = tally_shown_end_ms(row);
 
 		if (i == NOT_VOTED_SHOWN) {
 			printf(", …");

@@ -3,7 +3,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/signing/call_defaults.h"
-#include "cli/signing/obstacle.h"
+#include "cli/signing/overlaps.h"
 #include "cli/signing/sign.h"
 #include "governance/actions/descriptor.h"
 #include "governance/proposals/contents.h"
@@ -177,6 +177,17 @@ static uint32_t type_of(const json_t *name)
 		       : 0;
 }
 
+static void show_item_overlaps(struct cli *cli,
+			       const struct payload_submit *item)
+{
+	json_auto_t *result =
+		item->actions.count > 0
+			? preview(cli, type_params(item->type), &item->actions)
+			: NULL;
+
+	overlaps_show(cli, result);
+}
+
 void requirements_show(struct cli *cli, const struct payload *payload)
 {
 	json_t *result = preview_of(cli, payload);
@@ -204,6 +215,10 @@ void requirements_show(struct cli *cli, const struct payload *payload)
 				 "permanent",
 				 proposal_type_name(type));
 	}
+	overlaps_show(cli, result);
 	json_decref(result);
-	obstacle_warn(cli, payload);
+	for (uint32_t k = 0; payload->kind == PAYLOAD_MEETING &&
+			     k < payload->meeting.item_count;
+	     k++)
+		show_item_overlaps(cli, &payload->meeting.items[k]);
 }

@@ -14,7 +14,8 @@ MUST_USE enum err requirements_derive_type(struct cli *cli, uint32_t *type,
 					   struct err_text *text);
 
 /* Print the thresholds that the node reports for a submission, amendment or
- * publication, to standard error. */
+ * publication, and the pending proposals that it would undo, to standard error.
+ */
 void requirements_show(struct cli *cli, const struct payload *payload);
 
 #endif

@@ -16,6 +16,8 @@
 #include "cli/signing/payload.h"
 #include "cli/signing/proxies.h"
 #include "cli/signing/recipients.h"
+#include "cli/signing/last_registrar.h"
+#include "cli/signing/obstacle.h"
 #include "cli/signing/repeats.h"
 #include "cli/signing/request_journal.h"
 #include "cli/signing/requirements.h"
@@ -703,6 +705,11 @@ static int transact(struct cli *cli, const struct payload *payload,
 	}
 	if (!failed)
 		failed = repeats_check(cli, payload);
+	if (!failed)
+		failed = obstacle_check(cli, payload);
+	if (!failed)
+		failed = last_registrar_confirm(cli, payload,
+						secret_key_public(s.key));
 	if (!failed && !cli->offline && cli->format == FORMAT_TABLE)
 		requirements_show(cli, payload);
 	arena_init(&arena, 2 * CODEC_TX_ARENA_BYTES);

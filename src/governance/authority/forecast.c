@@ -17,6 +17,8 @@
  * request it, so a large community gets fewer steps and a later date. */
 #define RETRY_STEPS_MAX 10U
 #define RETRY_READS_MAX (RETRY_STEPS_MAX * 4096U)
+/* People enter dates without seconds. */
+#define RETRY_UNIT_MS (60 * MS_SECOND)
 
 const char *vote_obstacle_name(uint32_t obstacle)
 {
@@ -60,16 +62,21 @@ static struct future *future_new(const struct governance *g)
 }
 
 /* Decided parameters take effect with the next governance epoch. */
-static void future_set_time(struct future *x, uint64_t time_ms)
+static void params_at(struct governance_params *out, const struct governance *g,
+		      uint64_t time_ms)
 {
-	const struct governance *g = x->present;
 	uint64_t next_epoch_ms = 0;
 
 	governance_epoch(g, &next_epoch_ms);
-	x->g.advance.time_ms = latest_of(time_ms, g->advance.time_ms);
-	x->g.params = g->params;
+	*out = g->params;
 	if (time_ms >= next_epoch_ms)
-		settings_pending_params(&x->g.params, &g->params, &g->settings);
+		settings_pending_params(out, &g->params, &g->settings);
+}
+
+static void future_set_time(struct future *x, uint64_t time_ms)
+{
+	x->g.advance.time_ms = latest_of(time_ms, x->present->advance.time_ms);
+	params_at(&x->g.params, x->present, time_ms);
 }
 
 /* The planned meeting is the only meeting of the future state. */
@@ -292,9 +299,9 @@ static uint64_t chair_end_ms(const struct governance *g,
 		       : p->voting_end_ms;
 }
 
-/* The end if no further ballot is cast. */
-static uint64_t unattended_end_ms(const struct governance *g,
-				  const struct proposal *p)
+/* The end without further ballots, before the detectors run. */
+static uint64_t continued_end_ms(const struct governance *g,
+				 const struct proposal *p)
 {
 	const bool continues =
 		short_vote_needs_attendance(p) &&
@@ -302,6 +309,48 @@ static uint64_t unattended_end_ms(const struct governance *g,
 
 	return later(p->voting_end_ms,
 		     continues ? p->conditions.continuation_ms : 0);
+}
+
+/* The end without further ballots, unless the roll doubles first. */
+static uint64_t unattended_end_ms(const struct governance *g,
+				  const struct proposal *p)
+{
+	struct proposal due = *p;
+	struct governance_params params;
+
+	due.voting_end_ms = continued_end_ms(g, p);
+	due.rules.voting_ms =
+		later(p->rules.voting_ms, due.voting_end_ms - p->voting_end_ms);
+
+	const uint64_t delayed_ms = vote_delayed_end_ms(&due);
+
+	if (p->state != STATE_VOTING || delayed_ms == due.voting_end_ms)
+		return due.voting_end_ms;
+	params_at(&params, g, due.voting_end_ms);
+	return watch_would_delay(g, entry_of(g, p->number), &params)
+		       ? delayed_ms
+		       : due.voting_end_ms;
+}
+
+uint64_t forecast_end_ms(const struct governance *g, const struct proposal *p)
+{
+	assert(p->state == STATE_VOTING);
+
+	uint64_t end_ms = unattended_end_ms(g, p);
+
+	if (end_ms == p->voting_end_ms || eligibility_kind(p) != VOTE_ROLL)
+		return end_ms;
+
+	const uint64_t continued_ms = continued_end_ms(g, p);
+	struct future *x = future_new(g);
+
+	if (is_cancelled_at(x, p, p->voting_end_ms))
+		end_ms = p->voting_end_ms;
+	else if (continued_ms > p->voting_end_ms && continued_ms < end_ms &&
+		 is_cancelled_at(x, p, continued_ms))
+		end_ms = continued_ms;
+	free(x);
+	return end_ms;
 }
 
 static enum vote_obstacle growth_obstacle(const struct vote_forecast *f,
@@ -476,7 +525,32 @@ static uint64_t find_retry_ms(const struct governance *g,
 		else
 			blocked_ms = wait_ms;
 	}
-	return opens_ms + clear_ms;
+	return later(opens_ms + clear_ms, RETRY_UNIT_MS - 1) / RETRY_UNIT_MS *
+	       RETRY_UNIT_MS;
+}
+
+/* If waiting does not help, a vote must miss its quorum before a second call or
+ * a second meeting can lower it. */
+static bool leads_to_second_call(const struct vote_forecast *f)
+{
+	const struct proposal *p = &f->vote;
+
+	return f->retry_ms == 0 &&
+	       (p->conditions.call_subject > 0 ||
+		(p->conditions.meeting > 0 && proposal_is_list_vote(p)));
+}
+
+/* An appeal has a deadline, and its submission already delays what it contests.
+ * A dismissal or a resignation at the meeting can still vacate a seat. */
+static bool is_blocked(const struct vote_forecast *f)
+{
+	if (f->is_provisional || f->vote.type == TYPE_EMERGENCY ||
+	    f->vote.appeals > 0)
+		return false;
+	return f->awaited > 0 || f->obstacle == VOTE_OBSTACLE_ROLL_DOUBLES ||
+	       f->obstacle == VOTE_OBSTACLE_TOO_MANY_MEMBERS ||
+	       (f->obstacle == VOTE_OBSTACLE_QUORUM &&
+		!leads_to_second_call(f));
 }
 
 static void forecast_submitted(struct vote_forecast *out,
@@ -521,6 +595,7 @@ void forecast_plan(struct vote_forecast *out, const struct governance *g,
 	if (out->obstacle)
 		out->retry_ms = find_retry_ms(g, plan, now_ms,
 					      out->vote.voting_start_ms);
+	out->is_blocked = is_blocked(out);
 }
 
 void forecast_proposal(struct vote_forecast *out, const struct governance *g,

@@ -42,15 +42,17 @@ struct vote_forecast {
 	/* The proposal with the rules, dates and total of its opening. */
 	struct proposal vote;
 	enum vote_obstacle obstacle;
-	/* Only for a plan: an opening without the obstacle, or 0 if waiting
-	 * does not help. With up to 4,096 accounts, the first such time is at
-	 * most a thousandth of the probation earlier. */
+	/* Only for a plan: an opening without the obstacle, in whole minutes,
+	 * or 0 if waiting does not help. With up to 4,096 accounts, the first
+	 * such minute is at most a thousandth of the probation earlier. */
 	uint64_t retry_ms;
 	/* Only for a submitted election: it is cancelled unless somebody
 	 * stands. */
 	bool lacks_candidates;
 	/* A pending decision or register act can change the forecast. */
 	bool is_provisional;
+	/* Only for a plan: clients refuse to submit it. */
+	bool is_blocked;
 	struct item_terms terms;
 	uint32_t awaited; /* see item_plan_awaited */
 
@@ -77,6 +79,10 @@ void forecast_plan(struct vote_forecast *out, const struct governance *g,
  * `obstacle` and `is_provisional` are set, and the quorum is not examined. */
 void forecast_proposal(struct vote_forecast *out, const struct governance *g,
 		       const struct proposal *p, uint64_t now_ms);
+
+/* The end of a proposal in voting, if no further ballot is cast. It includes
+ * the continuation of a short vote, and the extension by a detector alert. */
+uint64_t forecast_end_ms(const struct governance *g, const struct proposal *p);
 
 /* Only the rules of a plan that is submitted in the latest block. */
 struct rules forecast_rules(const struct governance *g,

@@ -13,24 +13,30 @@ void watchers_fini(struct watchers *w)
 	free(w->alerts);
 }
 
+static uint32_t limit_in(const struct governance_params *params,
+			 enum param_global which)
+{
+	return (uint32_t)governance_param_global(params, which);
+}
+
 static uint32_t limit(const struct governance *g, enum param_global which)
 {
-	return (uint32_t)governance_param_global(&g->params, which);
+	return limit_in(&g->params, which);
 }
 
 static void limits_from_params(struct detect_limits *out,
-			       const struct governance *g)
+			       const struct governance_params *params)
 {
-	out->history_min = limit(g, PARAM_DETECT_HISTORY_MIN);
-	out->surge_share_bp = limit(g, PARAM_DETECT_SURGE_SHARE);
-	out->surge_times = limit(g, PARAM_DETECT_SURGE_TIMES);
-	out->surge_window = limit(g, PARAM_DETECT_SURGE_WINDOW);
-	out->dormant_accounts = limit(g, PARAM_DETECT_DORMANT_ACCOUNTS);
-	out->dormant_share_bp = limit(g, PARAM_DETECT_DORMANT_SHARE);
-	out->swing_accounts = limit(g, PARAM_DETECT_SWING_ACCOUNTS);
-	out->snipe_accounts = limit(g, PARAM_DETECT_SNIPE_ACCOUNTS);
-	out->sybil_accounts = limit(g, PARAM_DETECT_SYBIL_ACCOUNTS);
-	out->sybil_share_bp = limit(g, PARAM_DETECT_SYBIL_SHARE);
+	out->history_min = limit_in(params, PARAM_DETECT_HISTORY_MIN);
+	out->surge_share_bp = limit_in(params, PARAM_DETECT_SURGE_SHARE);
+	out->surge_times = limit_in(params, PARAM_DETECT_SURGE_TIMES);
+	out->surge_window = limit_in(params, PARAM_DETECT_SURGE_WINDOW);
+	out->dormant_accounts = limit_in(params, PARAM_DETECT_DORMANT_ACCOUNTS);
+	out->dormant_share_bp = limit_in(params, PARAM_DETECT_DORMANT_SHARE);
+	out->swing_accounts = limit_in(params, PARAM_DETECT_SWING_ACCOUNTS);
+	out->snipe_accounts = limit_in(params, PARAM_DETECT_SNIPE_ACCOUNTS);
+	out->sybil_accounts = limit_in(params, PARAM_DETECT_SYBIL_ACCOUNTS);
+	out->sybil_share_bp = limit_in(params, PARAM_DETECT_SYBIL_SHARE);
 }
 
 /* One of the votes that had just ended at the opening; 0 is the latest. */
@@ -382,7 +388,8 @@ void watch_raise(struct governance *g, uint32_t proposal, struct alert *a)
 }
 
 static void end_init(struct watch_end *end, const struct governance *g,
-		     const struct entry *e)
+		     const struct entry *e,
+		     const struct governance_params *params)
 {
 	const struct watch *w = e->watching.watch;
 
@@ -400,27 +407,52 @@ static void end_init(struct watch_end *end, const struct governance *g,
 		end->past[i] = watch_tokens(
 			&entry_of(g, g->watchers.ended[at])->p.tally);
 	}
-	limits_from_params(&end->limits, g);
+	limits_from_params(&end->limits, params);
 	/* SPEC detectors 2.1. With equal votes, a large share only shows that
 	 * few members voted, so the limit is set out of reach. */
 	if (governance_counts_heads(g) && rule_applies(g, PROTOCOL_EQUAL_SURGE))
 		end->limits.surge_share_bp = BP_ONE + 1;
 }
 
+/* Updates the weights in the entry's watch. Returns the number of alerts. */
+static size_t detect_closing(const struct governance *g, const struct entry *e,
+			     const struct governance_params *params,
+			     struct alert fired[DETECT_END_MAX])
+{
+	struct watch_end end;
+
+	late_weigh_all(g, e);
+	end_init(&end, g, e, params);
+	return detect_end(&end, fired);
+}
+
+static bool may_delay(const struct watch *w, const struct alert *fired,
+		      size_t count)
+{
+	for (size_t i = 0; i < count; i++)
+		if (detector_may_delay(fired[i].kind))
+			return !w->delayed;
+	return false;
+}
+
+bool watch_would_delay(const struct governance *g, const struct entry *e,
+		       const struct governance_params *params)
+{
+	struct watch w = *e->watching.watch;
+	struct entry copy = *e;
+	struct alert fired[DETECT_END_MAX];
+
+	copy.watching.watch = &w;
+	return may_delay(&w, fired, detect_closing(g, &copy, params, fired));
+}
+
 bool watch_closing(struct governance *g, struct entry *e)
 {
 	struct watch *w = e->watching.watch;
 	struct alert fired[DETECT_END_MAX];
-	struct watch_end end;
-	bool delay = false;
-	size_t count;
+	const size_t count = detect_closing(g, e, &g->params, fired);
+	const bool delay = may_delay(w, fired, count) && vote_delay(g, e);
 
-	late_weigh_all(g, e);
-	end_init(&end, g, e);
-	count = detect_end(&end, fired);
-	for (size_t i = 0; i < count; i++)
-		delay |= detector_may_delay(fired[i].kind) && !w->delayed;
-	delay = delay && vote_delay(g, e);
 	w->delayed |= delay;
 	for (size_t i = 0; i < count; i++) {
 		w->fired |= (uint16_t)(1u << fired[i].kind);

@@ -14,6 +14,7 @@ struct ballot;
 struct governance;
 struct governance_ballot;
 struct governance_context;
+struct governance_params;
 struct entry;
 
 /* Of one proposal, in struct entry. */
@@ -69,6 +70,10 @@ void watch_ballot(struct governance *g, struct entry *e,
 /* The vote is about to close: raise what fires. True when that prolonged it:
  * once a vote, for detectors that may. */
 bool watch_closing(struct governance *g, struct entry *e);
+/* Whether watch_closing would raise an alert that may prolong the open vote,
+ * with its present ballots and these parameters. Changes nothing. */
+bool watch_would_delay(const struct governance *g, const struct entry *e,
+		       const struct governance_params *params);
 /* What an account weighs in this vote, by its snapshot. */
 void watch_power(const struct governance *g, const struct entry *e,
 		 uint32_t account, struct power *power,

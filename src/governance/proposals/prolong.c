@@ -78,11 +78,21 @@ void vote_changed(struct governance *g, struct entry *e, uint64_t time_ms)
 		end_early(g, e, time_ms);
 }
 
+uint64_t vote_delayed_end_ms(const struct proposal *p)
+{
+	const uint64_t wanted_ms =
+		later(p->voting_end_ms, p->rules.late_window_ms);
+	const uint64_t end_ms =
+		wanted_ms < latest_end(p) ? wanted_ms : latest_end(p);
+
+	return end_ms > p->voting_end_ms ? end_ms : p->voting_end_ms;
+}
+
 bool vote_delay(struct governance *g, struct entry *e)
 {
 	uint64_t end_ms = e->p.voting_end_ms;
 
-	prolong_to(g, e, later(end_ms, e->p.rules.late_window_ms));
+	prolong_to(g, e, vote_delayed_end_ms(&e->p));
 	return e->p.voting_end_ms > end_ms;
 }
 

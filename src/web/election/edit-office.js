@@ -60,6 +60,7 @@ export function officeFields(_context, draft) {
 			field(t("edit.threshold"), threshold, t("elect.thresholdHint")),
 			delayedField,
 		],
+		office,
 		update,
 		checkNames: () => picker.checkNames(),
 		read({ seats }) {

@@ -19,20 +19,23 @@ import { choiceFields, readWhole, wholeInput } from "./edit-options.js";
 /** @typedef {{type: string, method: string}} Chosen */
 /** The fields of one purpose. `read` returns their part of the definition.
  * @typedef {{content: Child, rules?: Child, update?: (chosen: Chosen) => void,
- *	checkNames?: () => Promise<void>,
+ *	checkNames?: () => Promise<void>, office?: HTMLSelectElement,
  *	read: (chosen: Chosen & {seats: number}) => Record<string, any>}} Fields */
 
 const METHODS_SHOWN = 3;
 const OFFICE_SEATS_MAX = 32;
+/** Below this many seats, the default of an office is Meek STV: Scottish STV's whole-number quota can leave the last
+ * seat of a small electorate to the lot. With more seats, Meek's rounding can cost a group a seat. */
+const SCOTTISH_SEATS_MIN = 10;
 const PERCENT_PLACES = 2;
 const MINIMUM_MAX_BP = 9999;
 const VALUE_MAX = 2 ** 32 - 1;
 
-/** The first method of each purpose is its default. */
+/** The first method of each purpose is its default, but see `suggestMethod`. */
 const PURPOSES = {
 	office: {
 		type: "constitutional",
-		methods: ["stv", "approval", "irv", "meek", "schulze", "single", "score", "points"],
+		methods: ["meek", "stv", "approval", "irv", "schulze", "single", "score", "points"],
 		fields: officeFields,
 	},
 	choice: {
@@ -87,6 +90,8 @@ export class ElectionEditor extends HTMLElement {
 			purpose === "office" ? each === type : each !== "emergency",
 		);
 		this.method = draft?.method ?? methods[0];
+		this.isMethodChosen = Boolean(draft);
+		this.officeMethods = context.officeMethods ?? {};
 		this.fields = fields(context, draft);
 		this.controls = {
 			seats: wholeInput("seats", draft?.seats ?? (purpose === "office" ? 3 : 1)),
@@ -97,6 +102,24 @@ export class ElectionEditor extends HTMLElement {
 			stop: h("input", { type: "checkbox", name: "stop", checked: draft?.stop_at_first_misfit }),
 		};
 		this.draw(methods);
+		if (purpose !== "office") return;
+		for (const type of ["input", "change"])
+			for (const control of [this.controls.seats, this.fields.office])
+				control?.addEventListener(type, () => this.suggestMethod());
+		this.suggestMethod();
+	}
+
+	/** Selects the office's own method or the default for the seats, until the member chooses a method. */
+	suggestMethod() {
+		if (this.isMethodChosen) return;
+		const seats = Number(parseDecimal(this.controls.seats.value, 0));
+		this.method = this.officeMethods[this.fields.office?.value ?? ""] ?? (seats < SCOTTISH_SEATS_MIN ? "meek" : "stv");
+		for (const radio of this.querySelectorAll("input")) {
+			if (radio.type !== "radio") continue;
+			radio.checked = radio.value === this.method;
+			if (radio.checked) radio.closest("details")?.setAttribute("open", "");
+		}
+		this.update();
 	}
 
 	/** @param {string} method */
@@ -108,7 +131,7 @@ export class ElectionEditor extends HTMLElement {
 			checked: method === this.method,
 		});
 		radio.onchange = () => {
-			if (radio.checked) this.method = method;
+			if (radio.checked) [this.method, this.isMethodChosen] = [method, true];
 			this.update();
 		};
 		return tick(radio, [term("method", method), h("small", "", term("methodHint", method))], "info");

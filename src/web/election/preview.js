@@ -2,7 +2,7 @@
 import { completeCalls } from "../calls/proposing.js";
 import { h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
-import { ask, session } from "../lib/session.js";
+import { ask } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
 import { asset, balanceOf, money } from "../parts/assets.js";
 import { notice } from "../parts/basics.js";
@@ -41,11 +41,8 @@ async function lowFunds({ options, budget, decimals, asset_decimals }) {
 }
 
 /** @param {Election} definition */
-function advice({ method, seats, threshold, office, options }) {
-	const enough = seats * (seats + 1);
-	const isSmall = session.oneVoteEach && seats > 1 && session.voters < enough;
+function advice({ threshold, office, options }) {
 	return [
-		method === "stv" && isSmall && notice("warn", t("elect.useMeek", { voters: enough })),
 		office === "registrars" && notice("info", t("elect.probation")),
 		threshold > options.length && notice("warn", t("effect.tooFew", { count: threshold })),
 	];

@@ -14,6 +14,7 @@
  *	reason: string, title: string, proposer: string, proposer_name: Maybe,
  *	voting_start_ms: Maybe, voting_end_ms: Maybe, execute_after_ms: Maybe,
  *	expires_ms: Maybe, ended_ms: Maybe, snapshot_height: string,
+ *	expected_end_ms?: string, continuation_ms?: string, continued_from_ms?: string,
  *	action_count?: number, turnout_ppm: number | null, tally?: Tally, election?: Summary,
  *	meeting?: number, awaits_chair?: boolean, awaits_key?: boolean, from_floor?: boolean,
  *	closing?: boolean, advisory?: boolean, withdrawn?: boolean, amended_in?: number, amends?: number, privacy?: string,
@@ -49,7 +50,7 @@
  *	needed: number, overridden: boolean}}} Proposal */
 /** @typedef {{cause: string, voters?: number, quorum_required?: number, retry_ms: Maybe}} CannotPass */
 /** @typedef {Forecast & {voters: number, opens_ms: string, ends_ms: string, attendance_required: number | null,
- *	continuation_ms: Maybe, cannot_pass: CannotPass | null, provisional: boolean,
+ *	continuation_ms: Maybe, cannot_pass: CannotPass | null, provisional: boolean, blocked: boolean,
  *	awaits: {proposal: number, ends_ms: string} | null}} VoteForecast */
 /** @typedef {{proposal: number, title: string, fate: string, opens_ms: Maybe, ends_ms: Maybe,
  *	may_have_run_off: boolean, may_withdraw: boolean, moves_candidates: boolean}} ItemOutlook */
@@ -149,6 +150,7 @@
  * "proposal.get": Proposal,
  * "proposal.list": Paged & {proposals: Row[]},
  * "proposal.preview": {effects: Effect[], concentration?: Concentration, thresholds?: Thresholds[], raised_types?: string[], overridden_types?: string[],
+ *	undoes?: import("../parts/overlaps.js").Overlap[],
  *	repeats?: import("../calls/repeats.js").Repeat[], error: {name: string, message: string} | null},
  * "register.act": Act & {invitations: {invitation: string, account: Maybe,
  *	name: Maybe, state: Maybe}[]},

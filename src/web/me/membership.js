@@ -7,6 +7,7 @@ import { hasOffices, send, sender } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { fold, link, quiet } from "../parts/basics.js";
 import { action, form, submit, tick } from "../parts/form.js";
+import { confirmLastRegistrar } from "../parts/last-registrar.js";
 import { nameField } from "./name.js";
 
 /** @param {string | null} current */
@@ -48,7 +49,7 @@ function leaving(name) {
 			name && tick(unname, [t("account.unname"), h("small", "", t("account.unnameHint"))]),
 			submit(t("account.leave"), "danger"),
 			async () => {
-				if (!confirm(effect)) return;
+				if (!confirm(effect) || !(await confirmLastRegistrar())) return;
 				// The name goes first, because a members-only site refuses a former member.
 				const sign = await sender();
 				if (unname.checked) await confirmed(await sign(NO_NAME));

@@ -17,10 +17,12 @@ import { rich, t, term } from "../lib/words.js";
 import { forgetInput } from "../parts/autosave.js";
 import { button, card, facts, link, nameOf, notice, people, quiet, row, said } from "../parts/basics.js";
 import { knownChains } from "../parts/effects.js";
+import { refuseBlocked } from "../parts/forecast.js";
 import { field, form, input, readText, readTime, select, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { isPending, placeText } from "../parts/meeting-card.js";
 import { officeName } from "../parts/office-rules.js";
+import { overlapNotices, overlapsOf } from "../parts/overlaps.js";
 import { Picker } from "../parts/picker.js";
 import { presentHolders } from "../parts/registrars.js";
 import { Steps } from "../parts/steps.js";
@@ -89,6 +91,8 @@ async function preview({ title, place, starts_ms, ends_ms, items }, chair) {
 
 /** @param {Plan} plan @param {HTMLFormElement} writing */
 async function call(plan, writing) {
+	const forecasts = await Promise.all(plan.items.map((item) => forecastItem(session.client, item, plan.starts_ms)));
+	forecasts.forEach((each, i) => refuseBlocked(each, plan.items[i].title));
 	const sent = await send({ meeting: { step: "call", ...plan } })
 		.catch(explain("too_many_open", "meeting.tooMany"))
 		.catch(explain("bad_dates", "meeting.badDate"));
@@ -135,7 +139,9 @@ export async function planPage() {
 		const buttons = [submit(t(conveners_needed > 1 ? "meeting.submit" : "meeting.announce")), button(t("edit"), () => steps.edit())];
 		const repeats = await repeatConfirmation(plan.items);
 		const losses = await lossConfirmation(plan.items.flatMap(possibleActions));
-		steps.preview(form("call", [await preview(plan, chair), repeats.element, losses.element], buttons, async () => {
+		const overlaps = (await Promise.all(plan.items.map(overlapsOf))).flatMap((each, i) =>
+			overlapNotices(each, (combined) => steps.revise(() => list.editors()[i].actions.replace(combined))));
+		steps.preview(form("call", [await preview(plan, chair), overlaps, repeats.element, losses.element], buttons, async () => {
 			await Promise.all([repeats.check(), losses.check()]);
 			await call(plan, writing);
 		}));

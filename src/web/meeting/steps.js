@@ -11,6 +11,7 @@ import { ask, askRows, parameters, send, session } from "../lib/session.js";
 import { forCopying, readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { fold, nameOf, notice, quiet } from "../parts/basics.js";
+import { refuseBlocked } from "../parts/forecast.js";
 import { action, cleanText, field, form, input, readText, submit, textarea } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { isInSession, isPending } from "../parts/meeting-card.js";
@@ -117,6 +118,9 @@ export async function approvalCard(meeting) {
 	const { text, mayAgree } = agreement(meeting, ({ approves }) => approves);
 	async function approve() {
 		await checkPlan(meeting, items);
+		// The agenda of a postponement is fixed, and its old meeting may already be cancelled.
+		if (!meeting.postponed_from)
+			for (const { proposal, title } of items) refuseBlocked(await ask("meeting.forecast", { proposal }), title);
 		if (meeting.postponed_from) await requestCancellation(meeting.postponed_from);
 		const sent = await send({ meeting: { step: "approve", meeting: meeting.meeting } }).catch(explain("too_many_open", "meeting.tooMany"));
 		await confirmed(sent);

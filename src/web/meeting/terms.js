@@ -37,7 +37,7 @@ export function forecastLines(forecast, item) {
 		isRollVote && quiet(t("meeting.rollVote")),
 		count > 0 && quiet(t(isRollVote ? "meeting.noAccessRoll" : "meeting.noAccess", { count })),
 		refusedLine(forecast),
-		forecast.awaits && notice("warn", t("meeting.stillOpen", { time: moment(forecast.awaits.ends_ms) })),
+		forecast.awaits && notice(forecast.blocked ? "bad" : "warn", t("meeting.stillOpen", { time: moment(forecast.awaits.ends_ms) })),
 		obstacleNotice(forecast),
 		forecast.provisional && quiet(t("forecast.provisional")),
 	];

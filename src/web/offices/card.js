@@ -11,6 +11,7 @@ import { readProposal } from "../lib/voting.js";
 import { locale, rich, t } from "../lib/words.js";
 import { badge, card, fold, linkButton, notice, person, quiet, recordedPerson, row, said } from "../parts/basics.js";
 import { action, field, form, readText, submit, textarea } from "../parts/form.js";
+import { confirmLastRegistrar } from "../parts/last-registrar.js";
 import { keepsSeat } from "../parts/meeting-card.js";
 import { hasPowers, officeFacts, officeName, officePowers } from "../parts/office-rules.js";
 import { Picker } from "../parts/picker.js";
@@ -148,7 +149,9 @@ const resignForm = (office) =>
 		t("office.resign"),
 		h("p", "", t("office.resignHint"), " ",
 			hasPowers(office.office) && t("office.threshold", { count: office.threshold })),
-		action(`resign-${office.office}`, t("office.giveUp"), () => take(office, "resign"), "danger"),
+		action(`resign-${office.office}`, t("office.giveUp"), async () => {
+			if (office.office !== "registrars" || (await confirmLastRegistrar())) await take(office, "resign");
+		}, "danger"),
 	);
 
 /** @param {Office} office */

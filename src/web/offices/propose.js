@@ -1,17 +1,19 @@
 // The forms that submit a proposal about an office: its election, a dismissal, and its rules.
 import { confirmed } from "../lib/confirmed.js";
-import { h } from "../lib/dom.js";
+import { fill, focusOn, h } from "../lib/dom.js";
 import { duration, fullKey, parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
 import { parameters, send, sender, session } from "../lib/session.js";
 import { loadSealedPhrases } from "../lib/voting.js";
 import { locale, t, term } from "../lib/words.js";
+import { changed } from "../parts/autosave.js";
 import { fold, quiet } from "../parts/basics.js";
 import { depositNote } from "../parts/deposit.js";
 import { field, form, input, readText, readTime, select, submit, tick } from "../parts/form.js";
 import { confirmObstacle } from "../parts/forecast.js";
 import { hasPowers, officeName, officePowers } from "../parts/office-rules.js";
+import { overlapNotices, overlapsOf } from "../parts/overlaps.js";
 import { Picker } from "../parts/picker.js";
 import { shortVoteNote } from "../parts/short-vote.js";
 import { nominationMs, routineElection } from "../protocol/offices.js";
@@ -242,7 +244,19 @@ export async function foundForm(offices, isBoard) {
 /** @param {Office[]} offices @param {Office} [current] absent for a new office */
 export async function defineForm(offices, current) {
 	const name = input("office", { value: officeName(current?.office ?? "") });
-	const rules = await ruleFields(current);
+	let rules = await ruleFields(current);
+	const place = h("div", "stack", rules.fields);
+	const notices = h("div", { class: "stack", role: "status" });
+	/** The pending proposals that the form has named. @type {Set<number>} */
+	const named = new Set();
+	/** @param {Action} combined */
+	async function include(combined) {
+		rules = await ruleFields(/** @type {Partial<Office>} */ (combined));
+		changed(fill(place, rules.fields));
+		named.clear();
+		focusOn(place);
+		fill(notices);
+	}
 	const mode = await modeField("constitutional");
 	const all = await parameters();
 	const total = ["delay", "voting", "timelock"]
@@ -252,25 +266,32 @@ export async function defineForm(offices, current) {
 		`define-${current?.office ?? ""}`,
 		[
 			field(t("office.name"), name, hasPowers(current?.office ?? "") && officePowers(current?.office ?? "")),
-			rules.fields,
+			place,
 			h("h2", "", t("office.defineVote")),
 			quiet(t("office.defineHint"), " ", t("office.defineTime", { time: duration(total) })),
 			mode.element,
 			await depositNote(),
+			notices,
 		],
 		[
 			submit(t("propose.submit")),
 			current && !hasPowers(current.office) && submit(t("office.abolish"), "danger", "abolish"),
 		],
-		({ value: abolishes }) => {
+		async ({ value: abolishes, keep }) => {
 			const office = current?.office ?? readNewName(name, offices);
 			const title = abolishes ? "office.abolishTitle" : "office.rulesTitle";
-			return propose({
+			const content = {
 				type: "constitutional",
 				...mode.read(),
 				title: datedTitle(title, office),
 				actions: [{ kind: "office", office, ...(abolishes ? {} : rules.read()) }],
-			});
+			};
+			const overlaps = await overlapsOf(content);
+			if (overlaps.every(({ proposal }) => named.has(proposal))) return propose(content);
+			for (const { proposal } of overlaps) named.add(proposal);
+			fill(notices, overlapNotices(overlaps, include));
+			keep();
+			return quiet(t("overlap.again"));
 		},
 	);
 }

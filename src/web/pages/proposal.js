@@ -38,6 +38,7 @@ import { depositNote } from "../parts/deposit.js";
 import { loadCalls, proposalEffects } from "../parts/effects.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
 import { confirmObstacle, obstacleNotice } from "../parts/forecast.js";
+import { overlapNotices, overlapsOf } from "../parts/overlaps.js";
 import { gate } from "../parts/gate.js";
 import { prose, unformatted } from "../parts/prose.js";
 import { embedding, recordOffer } from "../parts/publish.js";
@@ -51,6 +52,8 @@ import {
 	plannedDates,
 	secondCall,
 	specialRules,
+	otherEnd,
+	shownEndMs,
 } from "../parts/summary.js";
 import { Tally } from "../parts/tally.js";
 import { vetoPeriod } from "../parts/veto-period.js";
@@ -192,7 +195,7 @@ async function authorTools(shown) {
 		state === "draft" &&
 			form(
 				"publish",
-				[repeats?.element, losses?.element, await depositNote()],
+				[overlapNotices(await overlapsOf(shown)), repeats?.element, losses?.element, await depositNote()],
 				[
 					submit(t("propose.submit")),
 					linkButton(`/propose/${proposal}`, t("edit")),
@@ -335,7 +338,7 @@ export default async function proposalPage({ args, query }) {
 	if (!hasBallot(shown, standing)) return fullPage(read);
 	return [
 		h("h1", { "data-id": shown.id, "data-layout": "ballot" }, said(shown.title)),
-		quiet(rich("time.left", { time: new Countdown(shown.voting_end_ms) }), Boolean(shown.meeting) && " · ",
+		quiet(rich("time.left", { time: new Countdown(shownEndMs(shown)) }), otherEnd(shown) && ` · ${otherEnd(shown)}`, Boolean(shown.meeting) && " · ",
 			meetingLink(shown, shown.closing || shown.tally.continued_from_ms ? "meeting.back" : "meeting.mayClose")),
 		await ballotView(shown, { standing, alerts, isCandidacyOpen: query.has("candidacy") }),
 	];

@@ -15,7 +15,7 @@ import { Mistake } from "../lib/mistake.js";
 import { loadCallPhrases, loadPagePhrases } from "../lib/on-demand.js";
 import { checkRecipients } from "../lib/recipients.js";
 import { go } from "../lib/route.js";
-import { ask, askRows, parameters, sender, session } from "../lib/session.js";
+import { ask, askRows, hasOffices, parameters, sender, session } from "../lib/session.js";
 import { thresholdWords } from "../lib/subjects.js";
 import { tokenPower } from "../lib/token-power.js";
 import { TYPES, tokens } from "../lib/units.js";
@@ -37,9 +37,10 @@ import { depositNote } from "../parts/deposit.js";
 import { effects, knownChains } from "../parts/effects.js";
 import { electorateNote } from "../parts/electorate.js";
 import { openRemedy, protectionProposal, readExposure } from "../parts/exposure.js";
-import { forecastProposal, obstacleNotice } from "../parts/forecast.js";
+import { forecastProposal, obstacleNotice, refuseBlocked } from "../parts/forecast.js";
 import { form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
+import { overlapNotices, overlapsOf } from "../parts/overlaps.js";
 import { prose } from "../parts/prose.js";
 import { presentHolders, registrarProposal } from "../parts/registrars.js";
 import { attendanceLine } from "../parts/short-vote.js";
@@ -58,6 +59,8 @@ const CHAINS_PATIENCE_MS = 15_000;
 /** @param {Written} written @param {number | undefined} proposal a draft's
  * @param {boolean} draft */
 async function sign({ type, ...content }, proposal, draft) {
+	const { actions, starts_ms, ends_ms } = content;
+	if (!draft) refuseBlocked(await forecastProposal({ type, actions: encodeActions(actions), starts_ms, ends_ms }));
 	const send = await sender();
 	if (!proposal)
 		return (await send({ submit: { type, draft, ...content } })).proposal;
@@ -172,8 +175,9 @@ function steps(composer, proposal) {
 				await completeOptions(definitionOf(written), written.type);
 			}
 			written.actions = await completeCalls(written.actions, written.type);
-			const [shown, repeats, losses] = await Promise.all([
+			const [shown, overlaps, repeats, losses] = await Promise.all([
 				preview(written),
+				overlapsOf(written),
 				repeatConfirmation([written]),
 				lossConfirmation(possibleActions(written)),
 			]);
@@ -182,6 +186,7 @@ function steps(composer, proposal) {
 					"propose",
 					[
 						shown,
+						overlapNotices(overlaps, (combined) => place.revise(() => composer.actions.replace(combined))),
 						repeats.element,
 						losses.element,
 						doubts.map((text) => notice("warn", text)),
@@ -249,6 +254,12 @@ async function typesFor(rules, account) {
 	return TYPES.filter((type) => type !== "emergency" || !barred);
 }
 
+/** The counting method of each office that has election rules. */
+async function definedMethods() {
+	const { offices } = hasOffices() ? await ask("office.list") : { offices: [] };
+	return Object.fromEntries(offices.map(({ office, election_method }) => [office, election_method]));
+}
+
 /** @param {Route} route */
 export default async function propose({ args, query }) {
 	await loadPagePhrases();
@@ -291,7 +302,8 @@ export default async function propose({ args, query }) {
 	const remedy = exposure?.remedy ? protectionProposal(exposure.remedy) : undefined;
 	const { registrars } = holders;
 	const template = !draft && registrars && query.has("registrar") ? await registrarProposal(registrars, query.get("registrar")) : remedy;
-	const context = { rules, chains, template, holders, types: await typesFor(rules, account) };
+	const officeMethods = purpose === "office" ? await definedMethods() : {};
+	const context = { rules, chains, template, holders, officeMethods, types: await typesFor(rules, account) };
 	const definition = draft && definitionOf(draft);
 	const isElection = Boolean(definition) || purpose !== null;
 	if (isElection) await loadElectionPhrases();

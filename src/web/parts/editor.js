@@ -41,6 +41,7 @@ import { Picker } from "./picker.js";
 
 /** @typedef {{rules: Record<string, Parameter>,
  *	chains: Chain[], types: string[], everything?: boolean, holders?: Record<string, object | undefined>,
+ *	officeMethods?: Record<string, string | null>,
  *	template?: {type: string, title: string, lead: string, actions: Action[]}}} Context
  * With `everything`, features that the network does not use are offered too.
  * A `template` is the initial content of a new proposal. */
@@ -546,6 +547,12 @@ export class ActionList extends HTMLElement {
 	add(kind, file) {
 		const { everything, holders } = this.context;
 		focusOn(this.appendChild(this.editorFor({ kind, everything, ...holders?.[kind], ...file })));
+		changed(this);
+	}
+
+	/** Replaces the last action of the same kind. @param {Action} action */
+	replace(action) {
+		this.editors().filter(({ kind }) => kind === action.kind).pop()?.replaceWith(this.editorFor(action));
 		changed(this);
 	}
 

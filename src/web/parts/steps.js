@@ -38,6 +38,14 @@ export class Steps extends HTMLElement {
 		this.scrollIntoView();
 	}
 
+	/** Changes the form, which saves its input only while it is on the page, and previews it again.
+	 * @param {() => void} change */
+	revise(change) {
+		fill(this, this.form);
+		change();
+		this.form.requestSubmit();
+	}
+
 	edit() {
 		if (history.state?.preview) history.back();
 		else focusOn(fill(this, this.form));

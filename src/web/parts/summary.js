@@ -72,10 +72,24 @@ const closedMs = ({ voting_end_ms, ended_ms }) =>
 		: ended_ms;
 
 /** @param {Row} about */
+const needsAttendance = (about) => Boolean(about.continuation_ms) && !about.continued_from_ms;
+
+/** The scheduled end, or the later end that a detector alert would cause. A short vote that needs attendance keeps its
+ * scheduled end, because ballots usually confirm it. @param {Row} about */
+export const shownEndMs = (about) =>
+	(!needsAttendance(about) && about.expected_end_ms) || about.voting_end_ms;
+
+/** The other possible end of an open vote, if it has one. @param {Row} about */
+export const otherEnd = (about) =>
+	about.expected_end_ms && (needsAttendance(about)
+		? !about.meeting && t("time.unattended", { end: moment(about.expected_end_ms) })
+		: t("time.earliest", { end: moment(about.voting_end_ms) }));
+
+/** @param {Row} about */
 export function deadline(about) {
 	if (about.awaits_chair) return quiet(t("meeting.awaitsChair"));
 	if (about.meeting && about.state === "draft") return quiet(t("meeting.planned"));
-	const end = moment(about.voting_end_ms);
+	const end = moment(shownEndMs(about));
 	switch (shownState(about)) {
 		case "voting":
 			return h(
@@ -85,10 +99,11 @@ export function deadline(about) {
 					"strong",
 					"",
 					rich("time.left", {
-						time: new Countdown(about.voting_end_ms),
+						time: new Countdown(shownEndMs(about)),
 					}),
 				),
 				h("small", "", t("time.until", { end })),
+				otherEnd(about) && h("small", "", otherEnd(about)),
 				tokenPower.parts &&
 					Number(about.voting_end_ms) <= session.client.now() &&
 					h("small", "", t("time.confirming")),
@@ -282,7 +297,7 @@ export const summary = (about, heading = "h3") =>
 
 /** Equal for proposals whose deadlines read the same. @param {Row} about */
 const deadlineKey = (about) =>
-	about.state === "voting" ? moment(about.voting_end_ms) : deadline(about).textContent;
+	about.state === "voting" ? `${moment(shownEndMs(about))} ${otherEnd(about)}` : deadline(about).textContent;
 
 /** Whether a chair can close the vote within minutes, although its deadline is days away.
  * @param {Row} about @param {Set<number>} [items] those of the pending meetings */

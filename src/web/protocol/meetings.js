@@ -24,7 +24,7 @@ import { decodeAccount, recordKey } from "./records.js";
 /** @typedef {{all_seats: boolean, repeats: number | null}} Terms */
 /** The result of `meeting.forecast`.
  * @typedef {Terms & {vote_kind: string | null, base: number, quorum_required: number,
- *   without_access: number, on_probation: number, new_keys: number, refused: Person[]}} Forecast */
+ *   without_access: number, on_probation: number, new_keys: number, refused: Person[], blocked: boolean}} Forecast */
 
 export const REASON_WITHDRAWN = 25;
 const STATES = ["planned", "announced", "ended", "cancelled", "expired"];

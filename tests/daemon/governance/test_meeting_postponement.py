@@ -1,4 +1,4 @@
-"""Postponements, the confirmations of a meeting's end, and warnings of votes that cannot pass."""
+"""Postponements, the confirmations of a meeting's end, and refusals of votes that cannot pass."""
 
 import time
 
@@ -258,11 +258,12 @@ def test_end_lists_what_opens(context: Context) -> None:
     club.expect_text(("meeting", "end", 1, "--as", "ana"), '#1 "Accounts" opens',
                      "only if somebody stands first", "first open and close each item")
     club.net.wait_state(1, "voting")
-    club.expect_text((*call(club, "--copy", 1), "--dry-run"), "#1 on the same subject is still open")
+    early = club.node.cli(*map(str, call(club, "--copy", 1)), "--yes", expect=REFUSED).data["error"]
+    assert "#1 on the same subject is still open" in early["message"] and "after 20" in early["hint"]
 
 
 @pytest.mark.slow
-def test_hopeless_votes_are_reported(context: Context) -> None:
+def test_hopeless_votes_are_refused(context: Context) -> None:
     club = new_club(context, 1, "constitutional.voting_ms=14d", "constitutional.quorum_bp=50%",
                     "constitutional.voting_min_ms=1h", "register.probation_ms=30d")
     for name in "eva", "fay", "gus", "hal", "ivy":
@@ -270,8 +271,14 @@ def test_hopeless_votes_are_reported(context: Context) -> None:
     club.net.move_on(20 * DAY_S)
     submit = ("proposal", "submit", "--as", "ana", "--type", "constitutional", "--title", "Registrar",
               "--action", "registrars threshold=1 ana")
-    club.expect_text(submit, "it will be cancelled, because the voting membership more than doubles",
-                     "it can pass if voting opens")
+    refusal = club.node.cli(*submit, "--yes", expect=REFUSED).data["error"]
+    assert "will be cancelled, because the voting membership more than doubles" in refusal["message"]
+    first_date = refusal["hint"].split("voting opens ")[1].split(" or later")[0]
+    club.expect_text((*submit, "--from", first_date, "--dry-run"), absent=["warning"])
+    club.expect_text((*submit, "--draft"), "warning: it will be cancelled")
+    assert club.refusal("proposal", "publish", 1, "--as", "ana") == "bad_dates"
+    # The ledger itself accepts the vote.
+    club.submit_offline("proposal", "publish", 1, "--as", "ana")
     club.net.wait_state(1, "voting")
     for name in "ana", "ben", "cho":
         club.run("vote", 1, "for", "--as", name)
@@ -286,8 +293,11 @@ def test_hopeless_votes_are_reported(context: Context) -> None:
     for _ in range(11):
         club.invite()
     club.net.move_on(31 * DAY_S)
-    club.expect_text((*submit, "--action", "text Statutes", "--dry-run"),
-                     "only 9 members can vote, and the quorum is 10", absent=["it can pass if"])
+    refusal = club.node.cli(*submit, "--action", "text Statutes", expect=REFUSED).data["error"]
+    assert "only 9 members can vote, and the quorum is 10" in refusal["message"]
+    assert "separately" in refusal["hint"]
+    draft = club.run(*submit, "--action", "text Statutes", "--draft")["proposal"]
+    assert club.refusal(*call(club, "--copy", draft)) == "action_not_allowed"
 
 
 def test_refusal_carries_its_own_hint(context: Context) -> None:

@@ -156,7 +156,7 @@ def test_first_council_takes_nominations(context):
     club.run("proposal", "cancel", 1, "--as", "ana")
     for words in (["tally", 1], ["proposal", "show", 1]):
         club.expect_text(words, "voting never opened", absent=["of 4 members"])
-    club.run("office", "resign", "registrars", "--as", "ana")
+    club.run("office", "resign", "registrars", "--as", "ana", "--yes")
     club.expect_text(["office", "show", "registrars"], "cannot reach the threshold")
 
 

@@ -31,7 +31,9 @@ enum promise_case {
 	CASE_UNANIMITY = 4096,
 	CASE_OPEN_VOTE_CANCELLED = 8192,
 	CASE_REPEATED_ITEM = 16384,
-	CASES_OF_FORECASTS = 32767 - CASES_OF_CONFIRMATIONS,
+	CASE_DETECTOR_EXTENSION = 32768,
+	CASE_LATE_REVERSAL = 65536,
+	CASES_OF_FORECASTS = 131071 - CASES_OF_CONFIRMATIONS,
 };
 
 /* ---- history.c ---- */
@@ -66,7 +68,8 @@ static inline bool is_near(uint64_t actual_ms, uint64_t stated_ms)
 /* After a cancellation, a withdrawal or the end of a meeting, exactly the
  * listed items open. A postponement that is offered succeeds. */
 void play_confirmation(struct sequence *s);
-/* A vote has the base, quorum, dates and cancellation of its forecast. */
+/* A vote has the base, quorum, dates and cancellation of its forecast, and ends
+ * as shown if nobody votes again. */
 void play_forecast(struct sequence *s);
 
 #endif

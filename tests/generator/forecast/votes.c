@@ -83,22 +83,29 @@ static bool expects_doubling(const struct vote_forecast *f)
 }
 
 /* For a run without further ballots. */
-static void check_end(struct world *w, const struct vote_forecast *f,
-		      const struct proposal *p)
+static void check_cancellation(struct world *w, const struct vote_forecast *f,
+			       const struct proposal *p)
 {
 	const bool has_doubled = p->reason == REASON_ROLL_DOUBLED;
-	const uint64_t more_ms =
-		f->vote.conditions.is_continued || !p->conditions.is_continued
-			? 0
-			: f->vote.conditions.continuation_ms;
 
 	note(w, has_doubled, CASE_ROLL_DOUBLES);
-	note(w, more_ms > 0, CASE_CONTINUATION);
 	if (has_doubled != expects_doubling(f) &&
 	    f->obstacle != VOTE_OBSTACLE_QUORUM)
 		violate(w,
 			"#%u: obstacle %u was forecast, but the reason is %u",
 			p->number, f->obstacle, p->reason);
+}
+
+/* For a run without any ballot. */
+static void check_end(struct world *w, const struct vote_forecast *f,
+		      const struct proposal *p)
+{
+	const uint64_t more_ms = p->conditions.is_continued
+					 ? f->vote.conditions.continuation_ms
+					 : 0;
+
+	note(w, more_ms > 0, CASE_CONTINUATION);
+	check_cancellation(w, f, p);
 	if (!is_near(p->voting_end_ms, f->vote.voting_end_ms + more_ms))
 		violate(w, "#%u has ended at another time than forecast",
 			p->number);
@@ -115,7 +122,7 @@ static void check_unanimity(struct world *w, const struct vote_forecast *f,
 
 	note(w, f->obstacle == VOTE_OBSTACLE_QUORUM, CASE_UNREACHABLE_QUORUM);
 	note(w, !has_failed, CASE_UNANIMITY);
-	if (is_hopeless && !has_failed)
+	if ((is_hopeless || (f->is_blocked && !f->awaited)) && !has_failed)
 		violate(w, "#%u has passed despite obstacle %u", p->number,
 			f->obstacle);
 	/* Some members have keys that the sequence cannot use. */
@@ -128,23 +135,72 @@ static void check_unanimity(struct world *w, const struct vote_forecast *f,
 		violate(w, "#%u has continued although all voted", p->number);
 }
 
+/* A few members vote in the late window, for and against. */
+static void vote_late(struct world *w, uint32_t number)
+{
+	const struct proposal *p = governance_proposal(w->g, number);
+	const uint64_t late_ms =
+		p->voting_end_ms - world_span(w, p->rules.late_window_ms + 1);
+
+	if (late_ms > w->now_ms)
+		world_wait(w, late_ms);
+	if (governance_proposal(w->g, number)->state != STATE_VOTING)
+		return;
+
+	const struct slate slate = club_slate(w, number, NULL);
+
+	for (uint32_t n = 1 + world_roll(w, 8); n > 0; n--)
+		club_vote(w,
+			  &w->gen->actors[world_roll(w, w->gen->actor_count)],
+			  number,
+			  world_one_in(w, 3) ? CHOICE_AGAINST : CHOICE_FOR,
+			  &slate);
+}
+
+/* No forecast knows the limits that a later decision gives the detectors. */
+static bool has_changed_params(const struct world *w, uint64_t since_ms)
+{
+	for (size_t i = 0; i < PARAM_GLOBALS; i++)
+		if (w->g->settings.change[i].changed_ms > since_ms)
+			return true;
+	return false;
+}
+
 /* The statement of `tally` on an open vote. */
 static void check_open_vote(struct club *c, uint32_t number)
 {
 	struct world *w = &c->w;
 	struct vote_forecast f;
 
-	history_support(c, number, world_roll(w, 40));
+	if (world_one_in(w, 2))
+		history_support(c, number, world_roll(w, 40));
 	world_wait(w, w->now_ms + world_span(w, 2 * MS_DAY));
+	if (governance_proposal(w->g, number)->state == STATE_VOTING &&
+	    !world_one_in(w, 4))
+		vote_late(w, number);
 	if (governance_proposal(w->g, number)->state != STATE_VOTING)
 		return;
 	forecast_proposal(&f, w->g, governance_proposal(w->g, number),
 			  w->now_ms);
+
+	const uint64_t stated_ms = w->g->advance.time_ms;
+	const uint64_t end_ms = forecast_end_ms(w->g, &f.vote);
+
 	world_wait_while(w, number, STATE_VOTING);
-	if (f.is_provisional || entry_of(w->g, number)->watching.delayed)
+	if (f.is_provisional || has_changed_params(w, stated_ms))
 		return;
+
+	const struct entry *e = entry_of(w->g, number);
+
 	note(w, expects_doubling(&f), CASE_OPEN_VOTE_CANCELLED);
-	check_end(w, &f, governance_proposal(w->g, number));
+	note(w, e->watching.delayed, CASE_DETECTOR_EXTENSION);
+	note(w,
+	     f.vote.voting_end_ms >
+		     f.vote.voting_start_ms + f.vote.rules.voting_ms,
+	     CASE_LATE_REVERSAL);
+	check_cancellation(w, &f, &e->p);
+	if (!is_near(e->p.voting_end_ms, end_ms))
+		violate(w, "#%u has ended at another time than shown", number);
 }
 
 /* Members who accept their links during the vote can double the roll, which no

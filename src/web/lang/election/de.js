@@ -179,7 +179,6 @@ const phrases = {
 	"elect.minimum": "Mindestunterstützung in Prozent",
 	"elect.minimumHint": "Optional. Sie gilt für jede Option und kann das Minimum des Netzwerks nur erhöhen.",
 	"elect.probation": "Neue Mitglieder können möglicherweise nicht abstimmen, da für Abstimmungen über das Register eine Wartezeit gilt.",
-	"elect.useMeek": "Bei weniger als {voters} Abstimmenden kann diese Methode den letzten Sitz auslosen. Wählen Sie besser die Meek-Methode.",
 	"support.noneSeats": "Es gibt keine Mindeststimmenzahl: Für einen übrigen Sitz kann eine Stimme genügen.",
 	"support.noneGreedy": "Es gibt keine Mindeststimmenzahl: Für den Rest des Budgets kann eine Stimme genügen.",
 	"support.noneShares": "Es gibt keine Mindeststimmenzahl, aber die Anteile der Unterstützenden müssen die Kosten eines Projekts decken. Ein Teil des Budgets kann übrig bleiben.",

@@ -177,7 +177,6 @@ const phrases = {
 	"elect.minimum": "Minimum support in percent",
 	"elect.minimumHint": "Optional. It applies to every option, and can only raise the network’s minimum.",
 	"elect.probation": "Members who joined recently may not be able to vote, because a waiting period applies to votes on the register.",
-	"elect.useMeek": "With fewer than {voters} voters, this method can fill the last seat by lot. Choose Meek STV instead.",
 	"support.noneSeats": "There is no minimum support, so a spare seat can be won with one vote.",
 	"support.noneGreedy": "There is no minimum support, so the rest of the budget can be won with one vote.",
 	"support.noneShares": "There is no minimum support, but a project’s voters must cover its cost from their shares. Part of the budget can stay unspent.",

@@ -179,7 +179,6 @@ const phrases = {
 	"elect.minimum": "Apoyo mínimo en porcentaje",
 	"elect.minimumHint": "Opcional. Se aplica a todas las opciones y solo puede elevar el mínimo de la red.",
 	"elect.probation": "Es posible que los miembros recientes no puedan votar, porque las votaciones sobre el registro tienen un periodo de espera.",
-	"elect.useMeek": "Con menos de {voters} votantes, este método puede sortear el último puesto. Elija el método de Meek.",
 	"support.noneSeats": "No hay un apoyo mínimo: un solo voto puede bastar para un puesto sobrante.",
 	"support.noneGreedy": "No hay un apoyo mínimo: un solo voto puede bastar para el resto del presupuesto.",
 	"support.noneShares": "No hay un apoyo mínimo, pero los votantes de un proyecto deben cubrir su coste con sus partes. Puede sobrar parte del presupuesto.",

@@ -179,7 +179,6 @@ const phrases = {
 	"elect.minimum": "Soutien minimal en pourcentage",
 	"elect.minimumHint": "Facultatif. Il vaut pour chaque option et ne peut que relever le minimum du réseau.",
 	"elect.probation": "Les membres récents ne pourront peut-être pas voter, car un délai d’attente s’applique aux votes sur le registre.",
-	"elect.useMeek": "Avec moins de {voters} votants, cette méthode peut tirer au sort le dernier siège. Choisissez plutôt la méthode de Meek.",
 	"support.noneSeats": "Aucun soutien minimal n’est exigé : une seule voix peut suffire pour un siège restant.",
 	"support.noneGreedy": "Aucun soutien minimal n’est exigé : une seule voix peut suffire pour le reste du budget.",
 	"support.noneShares": "Aucun soutien minimal n’est exigé, mais les parts des votants d’un projet doivent couvrir son coût. Une partie du budget peut rester inutilisée.",

@@ -103,7 +103,7 @@ const phrases = {
 	"meeting.secondHint": "Die Einberufenden können eine zweite Versammlung einberufen, die diese Punkte ohne Quorum entscheidet.",
 	"meeting.callSecond": "Zweite Versammlung einberufen",
 	"meeting.notRepeated": "Ein Punkt kann nicht mehr ohne Quorum wiederholt werden. Planen Sie eine neue Versammlung.",
-	"meeting.stillOpen": "Ein Punkt zu diesem Thema ist bis {time} offen. Eine frühere Einladung gilt nicht als zweite Versammlung und behält das Quorum.",
+	"meeting.stillOpen": "Ein Punkt zu diesem Thema ist bis {time} offen. Berufen Sie die Versammlung danach ein, oder ohne diesen Punkt.",
 	"meeting.screen": "Beamer-Ansicht",
 	"meeting.minutes": "Protokoll drucken",
 	"meeting.minutesOf": "Protokoll: {title}",

@@ -103,7 +103,7 @@ const phrases = {
 	"meeting.secondHint": "Les convocateurs peuvent réunir une seconde assemblée, qui décide de ces points sans quorum.",
 	"meeting.callSecond": "Convoquer la seconde assemblée",
 	"meeting.notRepeated": "Un point ne peut plus être repris sans quorum. Planifiez une nouvelle assemblée.",
-	"meeting.stillOpen": "Un point sur ce sujet est ouvert jusqu’au {time}. Une convocation antérieure n’est pas une seconde assemblée et garde le quorum.",
+	"meeting.stillOpen": "Un point sur ce sujet est ouvert jusqu’au {time}. Convoquez l’assemblée ensuite, ou sans ce point.",
 	"meeting.screen": "Vue projecteur",
 	"meeting.minutes": "Imprimer le procès-verbal",
 	"meeting.minutesOf": "Procès-verbal : {title}",

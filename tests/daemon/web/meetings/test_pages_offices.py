@@ -87,7 +87,7 @@ def test_pages_offices(context):
         app.wait_text("I will repair the roof.", ".winners blockquote")
 
         run(net, "office", "appoint", "Board", "cho", "--as", "ben")
-        run(net, "office", "resign", "registrars", "--as", "ben")
+        run(net, "office", "resign", "registrars", "--as", "ben", "--yes")
         app.go("/offices")
         app.press("Fill a vacancy")
         app.pick("Member to appoint", "ben")

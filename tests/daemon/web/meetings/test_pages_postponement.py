@@ -208,8 +208,8 @@ def test_pages_list_has_no_passing_trend_for_a_doomed_vote(context: Context) -> 
         club.run("members", "accept", club.invite()["link"], "--as", name, "--name", name, "--yes")
     for number, days in (1, 10), (2, 10):
         club.net.move_on(days * DAY_S)
-        club.run("proposal", "submit", "--as", "ana", "--type", "constitutional", "--title", f"Registrar {number}",
-                 "--action", "registrars threshold=1 ana")
+        club.submit_offline("proposal", "submit", "--as", "ana", "--type", "constitutional", "--title",
+                            f"Registrar {number}", "--action", "registrars threshold=1 ana")
         club.net.wait_state(number, "voting")
         for name in "ana", "ben", "cho", "dev":
             club.run("vote", number, "for", "--as", name)
