@@ -395,6 +395,10 @@ static void refused(struct item *item, const struct txpool_outcome *outcome,
 	/* Other health checks report a node that is overloaded or behind. */
 	if (!is_about_nonces(e) && e != ERR_BUSY && e != ERR_NOT_READY)
 		note_failure(item, e, outcome->text, outcome->hint);
+	/* Each declaration refers to a newer checkpoint, so a lost race does
+	 * not predict the next attempt. */
+	if (e == ERR_NOT_LEVEL && item->refusals >= PERSISTENT_REFUSALS)
+		item->refusals = PERSISTENT_REFUSALS - 1;
 	item->again_ms =
 		clock_mono_ms() +
 		(is_about_nonces(e) ? 100 : own_txs_wait_ms(item->refusals));

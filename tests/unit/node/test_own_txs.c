@@ -325,6 +325,19 @@ static void a_refusal_is_told_and_waited_out(void **state)
 	assert_waits(w, &p, 2000);
 }
 
+static void a_declaration_that_loses_races_is_repeated_soon(void **state)
+{
+	static const unsigned WAITS_MS[] = {1000, 2000, 4000, 4000, 4000};
+	struct world *w = *state;
+	const struct payload p = word(1);
+
+	assert_false(own_txs_say(w->own_txs, &p));
+	for (size_t i = 0; i < sizeof(WAITS_MS) / sizeof(WAITS_MS[0]); i++) {
+		finish(w, ERR_OK, ERR_NOT_LEVEL);
+		assert_waits(w, &p, WAITS_MS[i]);
+	}
+}
+
 /* Request the step once a minute, which outlasts any pause between attempts. */
 static void repeat(struct world *w, const struct payload *p, unsigned times)
 {
@@ -464,6 +477,9 @@ int main(void)
 			what_is_settled_need_not_be_said, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_refusal_is_told_and_waited_out, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			a_declaration_that_loses_races_is_repeated_soon, set_up,
+			tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_persistent_refusal_is_explained_while_it_lasts,
 			set_up, tear_down),
