@@ -487,6 +487,7 @@ UNIT_NODE = \
 	tests/unit/node/test_peer_rotation.c \
 	tests/unit/node/test_pools.c \
 	tests/unit/node/test_overload.c \
+	tests/unit/node/test_seal.c \
 	tests/unit/node/test_quota.c \
 	tests/unit/node/test_receive.c \
 	tests/unit/node/test_recovery_decision.c \

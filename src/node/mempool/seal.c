@@ -51,11 +51,11 @@ void seal_on_signature(struct node *n)
 			  batch_attach(&s->closed, &signature));
 }
 
-/* Whether the links need more time for earlier batches. A straggler would never
- * catch up with a quorum that is always busy. It gets half as much time again
- * as the quorum has needed, which is all that a faulty validator can cost. */
-static bool must_wait(struct seal_state *s, const struct bandwidth *links,
-		      uint64_t now)
+/* A straggler would never catch up with a quorum that is always busy. It gets
+ * half as much time again as the quorum has needed, which is all that a faulty
+ * validator can cost. */
+bool seal_must_wait(struct seal_state *s, const struct bandwidth *links,
+		    uint64_t now)
 {
 	if (links->is_full || (links->has_straggler && !links->is_idle)) {
 		s->full_ms = s->full_ms ? s->full_ms : now;
@@ -85,7 +85,7 @@ static uint64_t batch_limit(struct node *n, uint64_t now)
 	const struct bandwidth links = bandwidth_of_quorum(n);
 	uint64_t limit = links.window_bytes / 2;
 
-	if (must_wait(s, &links, now))
+	if (seal_must_wait(s, &links, now))
 		return 0;
 	/* With a slow signer, such batches would never widen the window. */
 	if (links.is_idle && !links.has_straggler &&

@@ -6,6 +6,7 @@
 
 #include <ev.h>
 
+struct bandwidth;
 struct node;
 
 struct seal_state {
@@ -34,6 +35,10 @@ void seal_return(struct node *n, struct bytes raw);
 /* Check whether to build a batch, after transactions became ready or capacity
  * became free. */
 void seal_consider(struct node *n);
+/* Whether the links need more time for earlier batches. If so, sets the time of
+ * the next check. */
+bool seal_must_wait(struct seal_state *s, const struct bandwidth *links,
+		    uint64_t now);
 /* Put the ready transactions into a batch just before this node builds a
  * block. */
 void seal_for_own_block(struct node *n);
