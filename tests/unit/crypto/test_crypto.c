@@ -214,6 +214,38 @@ static void each_crafted_signature_has_its_pinned_outcome(void **state)
 	json_decref(root);
 }
 
+/* Cases on which a faster library disagrees with libsodium. Each line has a
+ * key, a message, a signature, the verdict and the kind of case. */
+static void crafted_keys_and_signatures_keep_their_verdicts(void **state)
+{
+	const char *path = optional_data("vectors/ed25519-cases.txt");
+	char line[512], key[65], message[65], signature[129], kind[32];
+	unsigned cases = 0, accepted = 0;
+	char verdict;
+
+	(void)state;
+	if (!path)
+		skip();
+
+	FILE *file = fopen(path, "r");
+
+	assert_non_null(file);
+	while (fgets(line, sizeof(line), file)) {
+		if (line[0] == '#')
+			continue;
+		assert_int_equal(sscanf(line, "%64s %64s %128s %c %31s", key,
+					message, signature, &verdict, kind),
+				 5);
+		cases++;
+		accepted += verdict == '1';
+		if (verify_case(key, message, signature) != (verdict == '1'))
+			fail_msg("case %u: %s", cases, kind);
+	}
+	fclose(file);
+	assert_int_equal(cases, 1606);
+	assert_int_equal(accepted, 104);
+}
+
 /* Case 1 first: V is valid, x is not. Ours agrees with the publisher on all,
  * who accepts what RFC 8032 does and S below the group order only. */
 static const char WYCHEPROOF[] =
@@ -272,6 +304,8 @@ TEST_SUITE(test_crypto)
 			any_changed_bit_of_a_signed_message_is_refused),
 		cmocka_unit_test(two_nodes_derive_transport_keys_that_fit),
 		cmocka_unit_test(each_crafted_signature_has_its_pinned_outcome),
+		cmocka_unit_test(
+			crafted_keys_and_signatures_keep_their_verdicts),
 		cmocka_unit_test(
 			each_wycheproof_signature_has_its_pinned_outcome),
 	};
