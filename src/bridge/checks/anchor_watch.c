@@ -197,6 +197,14 @@ static const struct chain_anchor *oldest_unsent(const struct anchor_watch *w)
 	return oldest;
 }
 
+static const struct chain_anchor *overdue_at(const struct anchor_watch *w,
+					     uint64_t time_ms)
+{
+	const struct chain_anchor *a = oldest_unsent(w);
+
+	return a && time_ms > a->made_ms + OVERDUE_MS ? a : NULL;
+}
+
 /* ---- A pass ---- */
 
 static void end_pass(struct anchor_watch *w)
@@ -218,7 +226,7 @@ static void end_pass(struct anchor_watch *w)
 
 static void conclude(struct anchor_watch *w)
 {
-	const struct chain_anchor *unsent = oldest_unsent(w);
+	const struct chain_anchor *unsent = overdue_at(w, w->began_wall_ms);
 	const enum anchor_verdict before = w->verdict;
 
 	w->verdict = anchor_check_verdict(&w->check, &w->log, &w->text);
@@ -227,7 +235,7 @@ static void conclude(struct anchor_watch *w)
 	w->has_verdict = true;
 	w->newest_made_ms = w->check.newest_made_ms;
 	w->overdue = 0;
-	if (unsent && w->began_wall_ms > unsent->made_ms + OVERDUE_MS) {
+	if (unsent) {
 		w->overdue = unsent->data.height;
 		w->overdue_made_ms = unsent->made_ms;
 	}
@@ -284,6 +292,7 @@ static bool is_due(const struct anchor_watch *w, uint64_t now)
 	const bool is_urgent =
 		w->reader.error || w->check.awaited.count > 0 ||
 		w->check.unavailable.count > 0 ||
+		(w->overdue == 0 && overdue_at(w, network_time_ms())) ||
 		w->confirmed != newest_confirmed(client_governance(c)) ||
 		(w->log.incomplete.text[0] && now >= w->reread_ms);
 	const uint64_t polls = is_urgent ? SOON_POLLS : ROUTINE_POLLS;
