@@ -8,8 +8,6 @@
 #include "cli/members/explain.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/payment_text.h"
-#include "cli/signing/losses.h"
-#include "cli/signing/repeats.h"
 #include "governance/offices/office.h"
 
 #include <inttypes.h>
@@ -308,8 +306,6 @@ static const struct cli_option COUNCIL_ACT_OPTIONS[] = {
 	 "Action to execute, as for proposal submit (required)"},
 	{"revert", "SPEC", true,
 	 "Action that undoes the act if voters do not ratify it (required)"},
-	OPTION_PAY_AGAIN,
-	OPTION_ACCEPT_LOSS,
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};

@@ -182,9 +182,6 @@ static int search_payload(struct check *c, const struct payload *p)
 	/* A draft pays nothing, and is checked when it is published. */
 	if (p->kind == PAYLOAD_SUBMIT && !p->submit.draft)
 		return search_actions(c, &p->submit.actions, p->submit.type, 0);
-	if (p->kind == PAYLOAD_COUNCIL_ACT)
-		return search_actions(c, &p->council_act.actions,
-				      TYPE_EMERGENCY, 0);
 	if (p->kind == PAYLOAD_PUBLISH)
 		return search(
 			c, cli_params_number("proposal", p->publish.proposal),

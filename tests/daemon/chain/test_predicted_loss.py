@@ -1,5 +1,8 @@
 """Losses that the clients can predict are refused, unless their author names an upper limit."""
 
+import pathlib
+import time
+
 import pytest
 
 from lib.app import App
@@ -111,6 +114,40 @@ def test_burns_and_excess_backing(context: Context) -> None:
     node.cli(*backing, expect=0)
     assert chain.tokens(chain.vault) == before + (unbacked + 5) * COIN
     assert limits(refusal(node, *backing))[1] == f"{unbacked + 5}tokens"
+
+
+@pytest.mark.slow
+def test_every_way_to_propose_a_payment_needs_its_confirmations(context: Context) -> None:
+    net, node, chain = verified_network(
+        context, "meeting.notice_ms=1h", "treasury.delay_max_ms=30d", "treasury.voting_ms=1h", preset="members",
+        voters=[("ana", 1, 0), ("ben", 1, 0)], registrars="threshold=1 ana")
+    chain.rpc("anvil_setBalance", chain.treasury, hex(100 * COIN))
+
+    def confirm(*words: str) -> None:
+        loss = limits(refusal(node, *words, "--as", "ana"))
+        assert loss[1] == "2coins"
+        error = node.cli(*words, "--as", "ana", *loss, expect=1).data["error"]
+        assert error["name"] == "repeated_payment", error
+        node.cli(*words, "--as", "ana", *loss, *error["hint"].split()[-2:], "--dry-run", expect=0)
+
+    burn = ("proposal", "submit", "--as", "ana", "--type", "treasury", "--title", "Burn",
+            "--action", f"transfer {chain.id} coin {BURN} 2coins", "--accept-loss", "2coins")
+    node.cli(*burn, "--privacy", "sealed", expect=0)
+    net.wait_state(1, "voting")
+    net.vote(["1", "for"], ["ana"])
+    pathlib.Path(node.folder, "keys/trustee-1.seed").write_bytes(b"damaged")
+    node.stop()
+    node.start()
+    net.wait_state(1, "expired", seconds=90)
+    node.cli(*burn, "--privacy", "public", expect=0)
+    confirm("proposal", "repeat", "1")
+    confirm("meeting", "call", "--title", "General meeting", "--copy", "1",
+            "--from", time.strftime("%F %R UTC", time.gmtime(time.time() + 2 * 86400)))
+    budget = ("election", "create", "--as", "ana", "--title", "T", "--method", "greedy", "--budget", "9",
+              "--option", "A", "--cost", "3", "--payee", BURN, "--option", "B", "--cost", "1", "--payee", FRIEND,
+              "--unit", "coins", "--dry-run")
+    assert limits(refusal(node, *budget))[1] == "3coins"
+    node.cli(*budget, "--accept-loss", "3coins", expect=0)
 
 
 def test_app_refuses_a_draft_that_strands_funds(context: Context) -> None:
