@@ -71,6 +71,15 @@ static void make_plain(char *string)
 	char *to = string;
 
 	while (*at) {
+		/* These bytes begin the cases below. */
+		const size_t run = strcspn(at, "\xef\r\x1a");
+
+		if (run > 0) {
+			memmove(to, at, run);
+			to += run;
+			at += run;
+			continue;
+		}
 		if (*at == MARK[0] && strncmp(at, LITERAL(MARK)) == 0) {
 			at += strlen(MARK);
 		} else if (*at == '\r') {

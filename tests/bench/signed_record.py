@@ -10,8 +10,11 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable
+from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
+import pairs
+
 from lib import processes, sealed_records, wallet
 from lib.context import Context
 
@@ -23,6 +26,12 @@ def cpu_s(words: list[str]) -> float:
     subprocess.run(words, stdout=subprocess.DEVNULL, check=True)
     after = resource.getrusage(resource.RUSAGE_CHILDREN)
     return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+
+
+def wall_time(words: list[str]) -> pairs.Figures:
+    began = time.monotonic()
+    subprocess.run(words, stdout=subprocess.DEVNULL, check=True)
+    return {"wall_s": time.monotonic() - began}
 
 
 def bare_s(count: int) -> float:
@@ -41,11 +50,13 @@ def make_record(build: str, path: pathlib.Path, ballots: int) -> list[str]:
         return [f"{build}/bcai-gov", *sealed_records.save(net.nodes[0], 1, path)]
 
 
-def run(build: str, work: str, show: Callable[..., None]) -> None:
+def run(bench: Any, show: Callable[..., None]) -> None:
     processes.adopt()
-    path = pathlib.Path(work, "signed-record", "record.json")
+    path = pathlib.Path(bench.work, "signed-record", "record.json")
     path.parent.mkdir()
-    verify = make_record(build, path, min(int(os.environ.get("BENCH_BALLOTS", "10000").split()[0]), 10000))
+    verify = make_record(bench.build, path, min(int(os.environ.get("BENCH_BALLOTS", "10000").split()[0]), 10000))
+    pairs.alternate("record", pairs.builds(
+        bench, lambda side: wall_time([f"{side.build}/bcai-gov", *verify[1:]])), show)
     whole = path.read_text()
     record = json.loads(whole)
     ballots = len(record.pop("signatures"))

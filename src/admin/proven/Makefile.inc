@@ -29,5 +29,6 @@ libadmin_a_SOURCES += \
 	src/admin/proven/recount_outcome.c src/admin/proven/recount_outcome.h \
 	src/admin/proven/recount_signatures.c src/admin/proven/recount_signatures.h \
 	src/admin/proven/settings.c \
+	src/admin/proven/signature_workers.c src/admin/proven/signature_workers.h \
 	src/admin/proven/token_power.c
 EXTRA_DIST += src/admin/proven/README.md

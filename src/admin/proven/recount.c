@@ -14,6 +14,7 @@
 #include "admin/proven/recount_relations.h"
 #include "admin/proven/recount_report.h"
 #include "admin/proven/recount_signatures.h"
+#include "admin/proven/signature_workers.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "governance/authority/thresholds.h"
@@ -25,6 +26,7 @@
 #include <string.h>
 
 struct recount {
+	struct signature_workers *workers;
 	struct proven state;
 	bool lacking; /* the file lacks a proof for a required record */
 	struct genesis head;
@@ -578,7 +580,8 @@ static enum err check_voters(struct recount *c, json_t **tally,
 	const struct recorded_vote record = {&c->state,	 &c->proposal,
 					     c->closed,	 c->ballots,
 					     c->time_ms, json_object()};
-	const enum err e = recount_signatures(*tally, &record, file, c->text);
+	const enum err e =
+		recount_signatures(*tally, &record, file, c->workers, c->text);
 
 	if (e) {
 		json_decref(*tally);
@@ -611,6 +614,7 @@ enum err recount_record(json_t **out, struct bulletin *bulletin,
 	c->closed = json_object();
 	c->ballots = json_array();
 	c->text = text;
+	c->workers = signature_workers_start(file, subject->genesis);
 	e = take_network(c, file);
 	if (!e)
 		e = take_proofs(c, json_object_get(file, "proofs"),
@@ -623,6 +627,7 @@ enum err recount_record(json_t **out, struct bulletin *bulletin,
 		e = conclude(c, out, json_object_get(file, "texts"));
 	if (!e)
 		e = check_voters(c, out, file, subject);
+	signature_workers_free(c->workers);
 	json_decref(c->state.records);
 	json_decref(c->closed);
 	json_decref(c->ballots);

@@ -2,9 +2,8 @@
 
 #include "admin/methods/ballot_lookup.h"
 #include "admin/proven/internal.h"
-#include "admin/proven/proof.h"
+#include "admin/proven/signature_workers.h"
 #include "governance/hidden/form.h"
-#include "proto/codec_tx.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -20,7 +19,7 @@ struct check {
 	const struct recorded_vote *record;
 	const json_t *ids;
 	struct minutes *minutes; /* Owned; NULL if the file lacks them. */
-	struct arena arena;
+	struct signature_workers *workers;
 	json_t *carried; /* the number of signed delegations, by holder */
 	json_t *other_keys;
 	json_t *owners;	 /* the account of each key that has passed a check */
@@ -90,19 +89,6 @@ static uint32_t index_in(const json_t *row, const char *name)
 			       index < LIMIT_ACCOUNTS
 		       ? (uint32_t)index
 		       : NO_ACCOUNT;
-}
-
-static bool read_signed(struct check *c, struct tx *tx, const json_t *row,
-			const char *name)
-{
-	arena_reset(&c->arena);
-
-	const struct bytes raw = proof_bytes(&c->arena, row, name);
-
-	return raw.data &&
-	       !codec_tx_decode(tx, &c->arena, &c->record->state->genesis_hash,
-				raw, NULL) &&
-	       sign_verify(&tx->account, tx->id.b, HASH_BYTES, &tx->signature);
 }
 
 /* SPEC proofs 6.12. Only admission limits the expiry, so a block can contain
@@ -260,7 +246,7 @@ static enum verdict check_ballot(struct check *c, const json_t *row,
 
 	if (!json_object_get(row, "ballot"))
 		return worse(mandate, UNPROVEN);
-	if (!read_signed(c, &tx, row, "ballot"))
+	if (!signature_workers_read(c->workers, &tx, row, "ballot"))
 		return mismatch(c, "its ballot has an invalid signature");
 
 	const struct ballot *cast = find_cast(c, &tx, voter, held);
@@ -302,7 +288,7 @@ static enum verdict check_hop(struct check *c, const json_t *hop,
 {
 	struct tx tx;
 
-	if (!read_signed(c, &tx, hop, "tx"))
+	if (!signature_workers_read(c->workers, &tx, hop, "tx"))
 		return mismatch(c, "a delegation has an invalid signature");
 	if (!delegation_covers(&tx.payload, c->record->proposal))
 		return mismatch(c, "a delegation does not apply to this vote");
@@ -513,11 +499,14 @@ static void put_binding(json_t *binding, const struct check *c)
 }
 
 enum err recount_signatures(json_t *tally, const struct recorded_vote *record,
-			    const json_t *file, struct err_text *text)
+			    const json_t *file,
+			    struct signature_workers *workers,
+			    struct err_text *text)
 {
 	const bool counts_heads =
 		record->proposal->rules.mechanism == MECHANISM_HEADS;
 	struct check c = {.record = record,
+			  .workers = workers,
 			  .ids = json_object_get(file, "proposal_ids"),
 			  .carried = json_object(),
 			  .other_keys = json_array(),
@@ -532,7 +521,7 @@ enum err recount_signatures(json_t *tally, const struct recorded_vote *record,
 
 	if (minutes.data && counts_heads)
 		c.minutes = minutes_record_read(minutes, LIMIT_ACCOUNTS);
-	arena_init(&c.arena, (size_t)CODEC_TX_ARENA_BYTES + LIMIT_TX_BYTES);
+	signature_workers_finish(workers);
 
 	const enum err e =
 		check_rows(&c, json_object_get(file, "signatures"), text);
@@ -552,7 +541,6 @@ enum err recount_signatures(json_t *tally, const struct recorded_vote *record,
 	if (counts_heads)
 		json_put(json_object_get(tally, "certified"), "most_proxies",
 			 json_count(most_proxies(record)));
-	arena_fini(&c.arena);
 	json_decref(c.owners);
 	json_decref(c.changed);
 	json_decref(c.carried);

@@ -6,12 +6,16 @@
 #include "admin/proven/ballot_status.h"
 #include "governance/proposals/minutes.h"
 
-/* Verify the field `signatures` of the untrusted `file`. Adds the counts to
- * `tally` and its objects `binding` and `certified`, and the signed ballots to
- * record->signed_ballots. A missing signature is no error; a wrong signature is
- * ERR_CHECK_FAILED. */
+struct signature_workers;
+
+/* Verify the field `signatures` of the untrusted `file`, on which `workers`
+ * have started. Adds the counts to `tally` and its objects `binding` and
+ * `certified`, and the signed ballots to record->signed_ballots. A missing
+ * signature is no error; a wrong signature is ERR_CHECK_FAILED. */
 enum err recount_signatures(json_t *tally, const struct recorded_vote *record,
-			    const json_t *file, struct err_text *text) MUST_USE;
+			    const json_t *file,
+			    struct signature_workers *workers,
+			    struct err_text *text) MUST_USE;
 
 /* Whether the payload delegates a whole vote on `p` to somebody. */
 bool delegation_covers(const struct payload *payload, const struct proposal *p);

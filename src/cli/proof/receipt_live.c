@@ -3,6 +3,7 @@
 #include "admin/proven/internal.h"
 #include "admin/proven/proof.h"
 #include "admin/proven/recount_signatures.h"
+#include "admin/proven/signature_workers.h"
 #include "cli/remote/remote.h"
 #include "governance/hidden/form.h"
 
@@ -240,9 +241,12 @@ static enum err prove_signatures(struct lookup *l,
 	}
 
 	const enum err e = prove(l, json_incref(keys));
+	struct signature_workers *workers =
+		signature_workers_start(file, &vote->state->genesis_hash);
 
-	if (!e && recount_signatures(counts, vote, file, &text))
+	if (!e && recount_signatures(counts, vote, file, workers, &text))
 		json_object_clear(vote->signed_ballots);
+	signature_workers_free(workers);
 	return e;
 }
 
