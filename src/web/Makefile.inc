@@ -92,6 +92,7 @@ WEB_FILES = \
 	src/web/meeting/fates.js \
 	src/web/meeting/item-editor.js \
 	src/web/meeting/meeting.css \
+	src/web/meeting/new-date.js \
 	src/web/meeting/plan.js \
 	src/web/meeting/postpone.js \
 	src/web/meeting/progress.js \
@@ -104,6 +105,7 @@ WEB_FILES = \
 	src/web/meeting/withdrawn.js \
 	src/web/meeting/wording.js \
 	src/web/parts/meeting-card.js \
+	src/web/parts/proxy-renewal.js \
 	src/web/pages/meeting.js \
 	src/web/pages/minutes.js \
 	src/web/pages/missing.js \

@@ -131,6 +131,7 @@ def change_agenda(chair: App, items: Items) -> None:
     chair.wait_text("Replaced by an amended text", f"#item-{items.fee}")
     chair.press("Amend or withdraw", f"#item-{items.roof}")
     chair.press("Withdraw the motion", f"#item-{items.roof}")
+    chair.driver.switch_to.alert.accept()
     chair.wait_text("Withdrawn", f"#item-{items.roof}")
 
 

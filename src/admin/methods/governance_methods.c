@@ -18,6 +18,7 @@
 #include "governance/elections/enact.h"
 #include "governance/governance.h"
 #include "governance/hidden/privacy.h"
+#include "governance/meetings/outlook.h"
 #include "governance/power/thresholds.h"
 #include "governance/proposals/slots.h"
 #include "ledger/ledger.h"
@@ -494,6 +495,13 @@ enum err rpc_PROPOSAL_GET_handler(struct rpc_call *call)
 	put_forecast(call, p);
 	json_put_flag(call->result, "text_hidden",
 		      proposal_text_is_hidden(call, p));
+
+	const uint32_t postponed_to =
+		item_postponed_to(call_governance(call), p);
+
+	if (postponed_to > 0)
+		json_put(call->result, "postponed_to",
+			 json_count(postponed_to));
 	return ERR_OK;
 }
 

@@ -30,13 +30,24 @@ static bool needs_texts(const struct rpc_call *call)
  */
 static bool repeats(const struct proposal *p, const struct proposal *earlier)
 {
-	if (!earlier || earlier->number > p->number ||
+	if (earlier->number > p->number ||
 	    !hash_equal(&p->text_hash, &earlier->text_hash))
 		return false;
 	return hash_equal(&p->actions_hash, &earlier->actions_hash) ||
 	       (proposal_is_election(p) && proposal_is_election(earlier) &&
 		(earlier->ended_ms == 0 ||
 		 p->submitted_ms <= earlier->ended_ms + ELECTION_REPEAT_MS));
+}
+
+/* An earlier election that was decided had its own candidates' statements. */
+static bool is_copy(const struct proposal *p, const struct proposal *listed)
+{
+	if (!listed)
+		return false;
+	return repeats(p, listed) ||
+	       (repeats(listed, p) &&
+		(hash_equal(&p->actions_hash, &listed->actions_hash) ||
+		 !proposal_was_opened(p) || p->state == STATE_REJECTED));
 }
 
 bool proposal_text_is_hidden(const struct rpc_call *call,
@@ -48,7 +59,7 @@ bool proposal_text_is_hidden(const struct rpc_call *call,
 		const struct hidden_entry *entry = &list->entries[i];
 
 		if (entry->kind == HIDDEN_PROPOSAL &&
-		    repeats(p, governance_proposal(call_governance(call),
+		    is_copy(p, governance_proposal(call_governance(call),
 						   entry->number)))
 			return true;
 	}

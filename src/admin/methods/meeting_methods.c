@@ -1,8 +1,10 @@
 /* Handlers of meeting.list and meeting.get. */
 #include "admin/json/meeting_json.h"
+#include "admin/methods/forecast_methods.h"
 #include "admin/methods/values.h"
 #include "admin/schema/unknown_name.h"
 #include "governance/meetings/outlook.h"
+#include "ledger/ledger.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -106,6 +108,55 @@ enum err rpc_MEETING_LIST_handler(struct rpc_call *call)
 	return ERR_OK;
 }
 
+static json_t *lapsing_value(struct rpc_call *call, const struct meeting *m,
+			     uint32_t account,
+			     const struct lapsing_proxy *proxy)
+{
+	const struct governance *g = call_governance(call);
+	const struct governance_context ctx = {
+		.account = account,
+		.height = ledger_last_block(call_ledger(call))->height + 1,
+		.time_ms = call_now_ms(call),
+	};
+	const struct payload renewal = {
+		PAYLOAD_DELEGATE,
+		.delegate = {.kind = DELEGATION_CONDITIONAL,
+			     .has_target = true,
+			     .target =
+				     governance_account(g, proxy->target)->key,
+			     .types = proxy->types,
+			     .expires_ms = m->ends_ms}};
+	json_t *row = json_object();
+	json_t *types = json_array();
+
+	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++)
+		if (proxy->types >> (t - 1) & 1)
+			json_push(types, json_word(proposal_type_name(t)));
+	put_account(row, "target", g, proxy->target);
+	json_put(row, "types", types);
+	json_put(row, "renewable",
+		 json_boolean(governance_check(g, &ctx, &renewal, NULL) ==
+			      ERR_OK));
+	return row;
+}
+
+static void put_lapsing_proxies(struct rpc_call *call, const struct meeting *m,
+				uint32_t account)
+{
+	struct lapsing_proxy proxies[PROPOSAL_TYPES];
+	const uint32_t count = postponement_lapsing_proxies(
+		proxies, call_governance(call), m, account);
+
+	if (count == 0)
+		return;
+
+	json_t *rows = json_array();
+
+	for (uint32_t i = 0; i < count; i++)
+		json_push(rows, lapsing_value(call, m, account, &proxies[i]));
+	json_put(call->result, "lapsing_proxies", rows);
+}
+
 enum err rpc_MEETING_GET_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
@@ -133,9 +184,11 @@ enum err rpc_MEETING_GET_handler(struct rpc_call *call)
 	call->result = row_value(call, m);
 	json_put(call->result, "agenda", agenda);
 	put_conveners(call->result, g);
-	if (has_account)
+	if (has_account) {
 		json_put(call->result, "may_demand",
 			 json_boolean(governance_may_demand(g, account)));
+		put_lapsing_proxies(call, m, account);
+	}
 	meeting_put_terms(call->result, m);
 	return ERR_OK;
 }

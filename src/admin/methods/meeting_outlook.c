@@ -88,8 +88,18 @@ static enum err copy_agenda(struct rpc_call *call, struct agenda_copy *a,
 		.items = a->items,
 	};
 	for (uint32_t i = 0;
-	     !err && i < m->item_count && i < MEETING_AGENDA_MAX; i++)
-		err = copy_item(call, a, governance_proposal(g, m->items[i]));
+	     !err && i < m->item_count && i < MEETING_AGENDA_MAX; i++) {
+		const struct proposal *p = governance_proposal(g, m->items[i]);
+
+		if (!json_get_flag(call->params, "only_elections") ||
+		    postponement_moves_candidates(g, p, call_now_ms(call)))
+			err = copy_item(call, a, p);
+	}
+	if (!err && a->call.item_count == 0)
+		return err_set(&call->text, ERR_WRONG_STATE,
+			       "no election of meeting %u would survive its "
+			       "cancellation",
+			       m->number);
 	return err;
 }
 
@@ -134,10 +144,12 @@ static enum err find_postponement(json_t **out, struct rpc_call *call,
 		err = check_date(call, m, a);
 	if (!err && !postponement_bounds(&bounds, call_governance(call), m,
 					 &a->call, call_now_ms(call), NULL))
-		*out = json_pack(
-			"{sososb}", "earliest_ms", json_u64(bounds.earliest_ms),
-			"latest_ms", json_u64(bounds.latest_ms),
-			"needs_cancellation", bounds.needs_cancellation);
+		*out = json_pack("{sosososb}", "earliest_ms",
+				 json_u64(bounds.earliest_ms), "latest_ms",
+				 json_u64(bounds.latest_ms), "last_day_ms",
+				 json_u64(bounds.last_day_ms),
+				 "needs_cancellation",
+				 bounds.needs_cancellation);
 	copy_free(a);
 	return has_date ? err : ERR_OK;
 }

@@ -49,9 +49,8 @@ const struct rpc_field MEETING_FIELDS[] = {
 	{"demands[].name", "string or null", UNIT_TEXT,
 	 "Name of that member; null for none"},
 	{"postponed_to", "number or absent", UNIT_ID,
-	 "Later meeting with the same agenda, which can still await approval; "
-	 "it "
-	 "has no proof",
+	 "Later meeting with the same agenda or only its elections, which can "
+	 "still await approval; it has no proof",
 	 CSV_OMITTED},
 	{"postponed_from", "number or absent", UNIT_ID,
 	 "Meeting that this meeting replaces; it has no proof", CSV_OMITTED},
@@ -104,7 +103,8 @@ RPC_METHOD(MEETING_LIST, "meeting.list", RPC_READ, RPC_PUBLIC,
 
 static const struct rpc_param GET_PARAMS[] = {
 	{"meeting", RPC_NUMBER, true, "Number of the meeting"},
-	{"account", RPC_HASH, false, "Include `may_demand` for this account"},
+	{"account", RPC_HASH, false,
+	 "Include `may_demand` and `lapsing_proxies` for this account"},
 	PARAM_PROOF,
 	PARAMS_END};
 
@@ -126,6 +126,17 @@ static const struct rpc_field GET_RESULT[] = {
 	FIELDS_CONVENERS,
 	{"may_demand", "boolean or absent", UNIT_NONE,
 	 "True if `account` is among the members who can demand a full ballot"},
+	{"lapsing_proxies", "array or absent", UNIT_NONE,
+	 "Proxies of `account` that cover an earlier date of this postponed "
+	 "meeting, but expire before `ends_ms`; it has no proof"},
+	{"lapsing_proxies[].target", "hash", UNIT_ACCOUNT, "The proxy"},
+	{"lapsing_proxies[].target_name", "string or null", UNIT_TEXT,
+	 "Member name of `target`; null for none"},
+	{"lapsing_proxies[].types[]", "proposal_type", UNIT_NONE,
+	 "Types that the meeting can decide, and for which the proxy expires"},
+	{"lapsing_proxies[].renewable", "boolean", UNIT_NONE,
+	 "True if the ledger would now accept a conditional delegation of "
+	 "those types until `ends_ms`"},
 	{"terms", "array or absent", UNIT_NONE,
 	 "Terms of each item; absent without a notice that fixes them"},
 	{"terms[].proposal", "number", UNIT_ID, "Number of the item"},
@@ -233,6 +244,9 @@ static const struct rpc_param OUTLOOK_PARAMS[] = {
 	 "Fail unless `account` can postpone the meeting to this start"},
 	{"account", RPC_HASH, false,
 	 "Convener who would call the new meeting; required with `starts_ms`"},
+	{"only_elections", RPC_BOOL, false,
+	 "Postpone only the elections that survive the cancellation (default: "
+	 "false)"},
 	PARAMS_END};
 
 static const struct rpc_field OUTLOOK_RESULT[] = {
@@ -262,6 +276,9 @@ static const struct rpc_field OUTLOOK_RESULT[] = {
 	{"postponement.earliest_ms", "time", UNIT_TIME,
 	 "First permitted start, for a notice that is given now"},
 	{"postponement.latest_ms", "time", UNIT_TIME, "Last permitted start"},
+	{"postponement.last_day_ms", "time", UNIT_TIME,
+	 "Last permitted start that is a multiple of 24 hours from the old "
+	 "start; `latest_ms` if there is none"},
 	{"postponement.needs_cancellation", "boolean", UNIT_NONE,
 	 "True if the new meeting can be called only after the cancellation"},
 	FIELDS_END};

@@ -156,6 +156,9 @@ static const struct rpc_field PROPOSAL_GET_RESULT[] = {
 	FIELD_VOTE_KEY,
 	FIELD_TRUSTEES,
 	FIELD_FORECAST,
+	{"postponed_to", "number or absent", UNIT_ID,
+	 "For a cancelled item: the meeting to which it was postponed; it has "
+	 "no proof"},
 	{"text_hidden", "boolean or absent", UNIT_NONE,
 	 "True if this node's operator has hidden the proposal's texts. They "
 	 "are returned for verification, and should not be displayed"},

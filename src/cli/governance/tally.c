@@ -610,7 +610,10 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 		putchar(*state >= 'a' && *state <= 'z' ? *state - 'a' + 'A'
 						       : *state);
 	color_end(cli);
-	if (reason[0]) {
+	if (json_get_number(o, "postponed_to") > 0) {
+		printf(": postponed to meeting #%" PRIu64,
+		       json_get_number(o, "postponed_to"));
+	} else if (reason[0]) {
 		fputs(": ", stdout);
 		put_folded(reason);
 	}

@@ -85,17 +85,26 @@ static enum err add_item(struct mail_node *node, struct buffer *out,
 	return e;
 }
 
+static enum err read_meeting(struct mail_node *node, uint64_t number,
+			     json_t **meeting)
+{
+	return mail_node_call(node, "meeting.get",
+			      cli_params_number("meeting", number), meeting);
+}
+
 static enum err add_previous_start(struct mail_node *node, struct buffer *out,
 				   const struct mail_phrases *p,
-				   uint64_t meeting)
+				   const json_t *meeting)
 {
 	json_auto_t *before = NULL;
-	const enum err e =
-		mail_node_call(node, "meeting.get",
-			       cli_params_number("meeting", meeting), &before);
+	const enum err e = read_meeting(
+		node, json_get_number(meeting, "postponed_from"), &before);
 
 	buffer_print(out, "\n%s", p->previous_start);
 	mail_add_local_time(out, json_get_number(before, "starts_ms"));
+	if (json_array_size(json_object_get(meeting, "items")) <
+	    json_array_size(json_object_get(before, "items")))
+		buffer_print(out, "\n%s", p->items_dropped);
 	return e;
 }
 
@@ -103,14 +112,11 @@ enum err mail_agenda(struct mail_node *node, struct buffer *out,
 		     const struct mail_phrases *p, uint64_t meeting)
 {
 	json_auto_t *found = NULL;
-	enum err e =
-		mail_node_call(node, "meeting.get",
-			       cli_params_number("meeting", meeting), &found);
+	enum err e = read_meeting(node, meeting, &found);
 	const json_t *agenda = json_object_get(found, "agenda");
-	const uint64_t before = json_get_number(found, "postponed_from");
 
-	if (before > 0)
-		e = add_previous_start(node, out, p, before);
+	if (json_get_number(found, "postponed_from") > 0)
+		e = add_previous_start(node, out, p, found);
 	buffer_print(out, "\n");
 	mail_add_line(out, json_get_text(found, "place"));
 	for (size_t i = 0; !e && i < json_array_size(agenda); i++)
@@ -187,6 +193,36 @@ enum err mail_proxies(struct mail_node *node, struct buffer *out,
 	return ERR_OK;
 }
 
+enum err mail_lapsing_proxies(struct mail_node *node, struct buffer *out,
+			      const struct mail_phrases *p, uint64_t meeting,
+			      const char *account)
+{
+	json_auto_t *shared = NULL;
+	json_auto_t *own = NULL;
+	enum err e = read_meeting(node, meeting, &shared);
+	const json_t *proxy = NULL;
+	size_t i = 0;
+
+	if (e || json_get_number(shared, "postponed_from") == 0)
+		return e;
+	e = mail_node_call(node, "meeting.get",
+			   json_pack("{s:I, s:s}", "meeting",
+				     (json_int_t)meeting, "account", account),
+			   &own);
+	json_array_foreach (json_object_get(own, "lapsing_proxies"), i, proxy) {
+		const char *name = json_get_text(proxy, "target_name");
+
+		buffer_print(out, "\n\n%s", p->proxy_lapses);
+		mail_add_title(out, p,
+			       name[0] ? name : json_get_text(proxy, "target"));
+		buffer_print(out, "\n%s",
+			     json_get_flag(proxy, "renewable")
+				     ? p->renew_proxy
+				     : p->replace_proxy);
+	}
+	return e;
+}
+
 enum err mail_amended_text(struct mail_node *node, struct buffer *out,
 			   const struct mail_phrases *p, uint64_t number)
 {
@@ -228,6 +264,28 @@ enum err mail_remaining_elections(struct mail_node *node, struct buffer *out,
 		mail_add_local_time(out, json_get_number(item, "ends_ms"));
 	}
 	return e;
+}
+
+enum err mail_planned_date(struct mail_node *node, struct buffer *out,
+			   const struct words *words, uint64_t meeting)
+{
+	const struct mail_phrases *p = mail_phrases_of(words);
+	json_auto_t *plan = NULL;
+	json_auto_t *before = NULL;
+	enum err e = read_meeting(node, meeting, &plan);
+	const uint64_t old = json_get_number(plan, "postponed_from");
+
+	if (e || old == 0)
+		return e;
+	buffer_print(out, "\n%s", words->meeting_begins);
+	mail_add_local_time(out, json_get_number(plan, "starts_ms"));
+	e = add_previous_start(node, out, p, plan);
+	if (!e)
+		e = read_meeting(node, old, &before);
+	if (e || !json_get_flag(before, "elections_remain"))
+		return e;
+	buffer_print(out, "\n%s", p->keeps_date);
+	return mail_remaining_elections(node, out, p, old);
 }
 
 enum err mail_second_meeting(struct mail_node *node, struct buffer *out,

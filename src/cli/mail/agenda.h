@@ -13,6 +13,15 @@ enum err mail_agenda(struct mail_node *node, struct buffer *out,
 /* Likewise, a paragraph on proxies, if they can vote on any item. */
 enum err mail_proxies(struct mail_node *node, struct buffer *out,
 		      const struct mail_phrases *p, uint64_t meeting) MUST_USE;
+/* Likewise, the account's proxies that a postponement has made too short. */
+enum err mail_lapsing_proxies(struct mail_node *node, struct buffer *out,
+			      const struct mail_phrases *p, uint64_t meeting,
+			      const char *account) MUST_USE;
+/* Likewise, for a plan that postpones a meeting: both dates, and the elections
+ * that keep the old date until its approval. */
+enum err mail_planned_date(struct mail_node *node, struct buffer *out,
+			   const struct words *words,
+			   uint64_t meeting) MUST_USE;
 /* Likewise, the text of an amendment. Its links are not clickable, because the
  * chair alone has submitted it. */
 enum err mail_amended_text(struct mail_node *node, struct buffer *out,

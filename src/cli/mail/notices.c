@@ -16,6 +16,7 @@ struct collector {
 	struct mail_node *node;
 	const struct mail_settings *settings;
 	const struct words *words;
+	const char *account;
 	uint64_t now_ms, since_ms;
 	/* For an excluded member, the numbers of the open votes in which the
 	 * member can vote; otherwise NULL. */
@@ -153,6 +154,8 @@ static enum err add_meeting(const struct collector *c, struct buffer *out,
 	/* An excluded member cannot name a proxy. */
 	if (!e && !c->votable)
 		e = mail_proxies(c->node, out, p, number);
+	if (!e && !c->votable && !c->lacks_access)
+		e = mail_lapsing_proxies(c->node, out, p, number, c->account);
 	if (c->lacks_access)
 		buffer_print(out, "\n\n%s",
 			     c->invitation_link ? p->join_first
@@ -168,6 +171,8 @@ static enum err add_details(const struct collector *c, struct buffer *out,
 
 	if (strcmp(entry->kind, "meeting") == 0)
 		return add_meeting(c, out, entry->number);
+	if (entry->headline == c->words->meeting_planned)
+		return mail_planned_date(c->node, out, c->words, entry->number);
 	if (entry->body == c->words->election_remains)
 		return mail_remaining_elections(c->node, out, p, entry->number);
 	if (entry->has_options)
@@ -526,6 +531,7 @@ enum err mail_notices(struct mail_node *node,
 		.node = node,
 		.settings = settings,
 		.words = words_find(json_get_text(row, "language")),
+		.account = json_get_text(member, "account"),
 		.now_ms = clock_wall_ms(),
 		.wants_only_warnings =
 			json_object_get(row, "changed_ms") != NULL,

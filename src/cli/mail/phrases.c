@@ -53,6 +53,15 @@ static const struct mail_phrases LANGUAGES[] = {
 				  "without a quorum, and cannot be amended.",
 		.voting_period = "Voting period: ",
 		.previous_start = "Previous date: ",
+		.items_dropped =
+			"The other items of the previous notice are cancelled.",
+		.keeps_date = "Until this notice is approved, these elections "
+			      "keep the old date:",
+		.proxy_lapses = "Your proxy ends too early for the new date: ",
+		.renew_proxy = "To keep it, open the link below and press "
+			       "“Renew the proxy”.",
+		.replace_proxy = "It cannot be renewed now. Open the link "
+				 "below to name another proxy.",
 		.second_meeting_by = "A second meeting can decide this item "
 				     "without a quorum. It must start by ",
 		.proxies = "If you cannot attend, another member can vote for "
@@ -132,6 +141,17 @@ static const struct mail_phrases LANGUAGES[] = {
 			"entschieden und kann nicht geändert werden.",
 		.voting_period = "Abstimmungszeitraum: ",
 		.previous_start = "Bisheriger Termin: ",
+		.items_dropped = "Die übrigen Punkte der bisherigen Einladung "
+				 "entfallen.",
+		.keeps_date = "Bis zur Zustimmung zu dieser Einladung bleibt "
+			      "es für diese Wahlen beim alten Termin:",
+		.proxy_lapses =
+			"Ihre Vollmacht endet zu früh für den neuen Termin: ",
+		.renew_proxy = "Öffnen Sie den folgenden Link und wählen Sie "
+			       "„Vollmacht verlängern“.",
+		.replace_proxy = "Sie lässt sich derzeit nicht verlängern. "
+				 "Öffnen Sie den folgenden Link, um eine "
+				 "andere Vertretung zu wählen.",
 		.second_meeting_by =
 			"Eine zweite Versammlung kann diesen Punkt ohne Quorum "
 			"entscheiden. Spätester Beginn: ",
@@ -205,6 +225,16 @@ static const struct mail_phrases LANGUAGES[] = {
 				  "sin cuórum y no admite enmiendas.",
 		.voting_period = "Periodo de votación: ",
 		.previous_start = "Fecha anterior: ",
+		.items_dropped = "Los demás puntos de la convocatoria anterior "
+				 "quedan cancelados.",
+		.keeps_date = "Hasta que se apruebe esta convocatoria, estas "
+			      "elecciones mantienen la fecha anterior:",
+		.proxy_lapses = "Su representación termina demasiado pronto "
+				"para la nueva fecha: ",
+		.renew_proxy = "Para mantenerla, abra el enlace siguiente y "
+			       "pulse «Renovar la representación».",
+		.replace_proxy = "Ahora no se puede renovar. Abra el enlace "
+				 "siguiente para nombrar a otro representante.",
 		.second_meeting_by =
 			"Una segunda convocatoria puede decidir este punto sin "
 			"cuórum. Último inicio posible: ",
@@ -283,6 +313,17 @@ static const struct mail_phrases LANGUAGES[] = {
 				  "sans quorum et ne peut pas être amendé.",
 		.voting_period = "Période de vote : ",
 		.previous_start = "Ancienne date : ",
+		.items_dropped = "Les autres points de la convocation "
+				 "précédente sont annulés.",
+		.keeps_date = "Jusqu’à l’approbation de cette convocation, ces "
+			      "élections gardent l’ancienne date :",
+		.proxy_lapses = "Votre procuration expire trop tôt pour la "
+				"nouvelle date : ",
+		.renew_proxy = "Pour la garder, ouvrez le lien ci-dessous et "
+			       "choisissez « Renouveler la procuration ».",
+		.replace_proxy =
+			"Elle ne peut pas être renouvelée actuellement. Ouvrez "
+			"le lien ci-dessous pour choisir un autre mandataire.",
 		.second_meeting_by = "Une seconde assemblée peut décider de ce "
 				     "point sans quorum. Début au plus tard : ",
 		.proxies = "En cas d’absence, un autre membre peut voter pour "

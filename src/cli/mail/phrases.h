@@ -20,6 +20,8 @@ struct mail_phrases {
 	const char *joined, *object_to_joining;
 	const char *roll_vote, *second_meeting, *voting_period;
 	const char *previous_start, *second_meeting_by;
+	const char *items_dropped, *keeps_date;
+	const char *proxy_lapses, *renew_proxy, *replace_proxy;
 	const char *proxies, *proxy_limit, *amended_text;
 	const char *count, *first_preferences, *comparisons, *omitted, *colon;
 	const char *of_marked_ballots, *hidden;

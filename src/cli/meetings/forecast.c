@@ -279,14 +279,20 @@ static void warn_of_lasting_request(struct cli *cli, uint32_t number)
 		cli, "meeting.get", cli_params_number("meeting", number));
 	const char *state = json_get_text(meeting, "state");
 
+	if (strcmp(state, "planned") == 0 &&
+	    json_get_number(meeting, "postponed_from") > 0)
+		cli_note(
+			cli,
+			"without this notice, any election of meeting #%" PRIu64
+			" keeps its old date; postpone that meeting again",
+			json_get_number(meeting, "postponed_from"));
 	if (json_get_number(meeting, "conveners_needed") < 2)
 		return;
 	if (strcmp(state, "planned") == 0)
 		cli_note(cli,
 			 "only its author cancels a plan alone; another "
 			 "convener's request cannot be withdrawn, and still "
-			 "counts after the notice, when a cancellation no "
-			 "longer stops an election with candidates");
+			 "counts after the notice");
 	else if (strcmp(state, "announced") == 0)
 		cli_note(cli, "your request cannot be withdrawn");
 }
@@ -295,13 +301,13 @@ static void confirm_cancellation(struct cli *cli, const json_t *outlook,
 				 uint32_t meeting)
 {
 	warn_of_lasting_request(cli, meeting);
-	outlook_show(
-		cli, outlook,
-		"warning: the cancellation does not stop these elections:");
+	outlook_show(cli, outlook,
+		     "warning: these elections can be neither cancelled nor "
+		     "postponed:");
 	if (!json_is_object(json_object_get(outlook, "postponement")))
 		return;
 	cli_note(cli,
-		 "to keep the agenda and the candidates for another date, run "
+		 "to keep the agenda for another date, run "
 		 "`bcai-gov meeting postpone %u --from DATE` instead",
 		 meeting);
 	outlook_show_limits(cli, outlook);

@@ -44,6 +44,16 @@ void agenda_fini(struct agenda *a);
 enum err agenda_read_window(struct cli *cli, struct payload_meeting *step,
 			    uint64_t default_ms, struct err_text *text);
 
+/* ---- postpone.c ---- */
+
+/* Find out whether a cancellation would leave an election that can still be
+ * postponed. Returns the exit code. */
+int postpone_check_cancellation(struct cli *cli, uint32_t number,
+				bool *postpones);
+/* Take the signer's steps to move those elections to the last permitted day.
+ * Returns the exit code. */
+int postpone_elections(struct cli *cli, uint32_t number);
+
 /* ---- voters.c ---- */
 
 /* Print how to name a proxy, from the notice until the first item opens. */

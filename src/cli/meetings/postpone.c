@@ -1,11 +1,15 @@
-/* The command `meeting postpone`. It takes whichever steps of a postponement
- * are left for its signer, so it can be repeated after an interruption.
- * SPEC meetings 7.2. */
+/* The command `meeting postpone`, and the postponement that `meeting cancel`
+ * makes of a surviving election. Both take whichever steps are left for their
+ * signer, so they can be repeated after an interruption. SPEC meetings 7.2. */
 #include "cli/meetings/meetings.h"
 
+#include "base/assert.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/signing/losses.h"
+#include "cli/signing/recipients.h"
+#include "cli/signing/repeats.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "governance/elections/definition.h"
@@ -18,6 +22,8 @@
 struct postponing {
 	struct cli *cli;
 	uint32_t number;
+	bool is_cancellation; /* the command has no options for the new call */
+	bool only_elections;
 	struct public_key signer;
 	json_t *meeting, *outlook;
 	json_t *next; /* the new meeting, or NULL */
@@ -26,24 +32,52 @@ struct postponing {
 	struct agenda agenda;
 };
 
+static const char *option_of(const struct postponing *x, const char *name)
+{
+	return x->is_cancellation ? NULL : cli_option(x->cli, name);
+}
+
+static size_t item_count(const json_t *meeting)
+{
+	return json_array_size(json_object_get(meeting, "items"));
+}
+
 static bool is_in_state(const json_t *meeting, const char *state)
 {
 	return strcmp(json_get_text(meeting, "state"), state) == 0;
 }
 
-static bool has_position(const struct postponing *x, const json_t *meeting,
+static bool has_position(const json_t *meeting, const json_t *account,
 			 const char *step)
 {
 	const json_t *positions = json_object_get(meeting, "positions");
-	json_auto_t *key = json_key(&x->signer);
 
 	for (size_t i = 0; i < json_array_size(positions); i++) {
 		const json_t *row = json_array_get(positions, i);
 
-		if (json_equal(json_object_get(row, "account"), key))
+		if (json_equal(json_object_get(row, "account"), account))
 			return json_get_flag(row, step);
 	}
 	return false;
+}
+
+/* A convener repeats a step if that completes it, as it can after a colleague
+ * has resigned. */
+static bool needs_step(const struct postponing *x, const json_t *meeting,
+		       const char *step)
+{
+	const json_t *conveners = json_object_get(meeting, "conveners");
+	json_auto_t *key = json_key(&x->signer);
+	uint64_t agreeing = 0;
+
+	for (size_t i = 0; i < json_array_size(conveners); i++)
+		agreeing += has_position(
+			meeting,
+			json_object_get(json_array_get(conveners, i),
+					"account"),
+			step);
+	return !has_position(meeting, key, step) ||
+	       agreeing >= json_get_number(meeting, "conveners_needed");
 }
 
 static int fetch(struct cli *cli, json_t **meeting, uint64_t number)
@@ -122,6 +156,8 @@ static int copy_agenda(struct postponing *x)
 			(uint32_t)json_get_number(row, "proposal");
 		struct option_set declined = {0};
 
+		if (x->only_elections && !moves_candidates(x->outlook, number))
+			continue;
 		if (json_object_get(row, "election"))
 			declined = find_consents(x->cli, number, "declined");
 		failed = agenda_copy_item(x->cli, &x->agenda, number,
@@ -136,6 +172,7 @@ static int read_outlook(struct postponing *x, bool checks_date)
 {
 	json_t *params = cli_params_number("meeting", x->number);
 
+	json_put_flag(params, "only_elections", x->only_elections);
 	if (checks_date) {
 		json_put(params, "starts_ms", json_u64(x->call.starts_ms));
 		json_put(params, "account", json_key(&x->signer));
@@ -149,7 +186,7 @@ static int read_outlook(struct postponing *x, bool checks_date)
 static struct payload_meeting call_of(const struct postponing *x,
 				      const json_t *meeting)
 {
-	const char *place = cli_option(x->cli, "place");
+	const char *place = option_of(x, "place");
 	struct payload_meeting call = x->call;
 
 	call.step = MEETING_CALL;
@@ -160,38 +197,83 @@ static struct payload_meeting call_of(const struct postponing *x,
 	return call;
 }
 
-/* The node has checked the date and the agenda, but not the new place. */
-static int check_form(const struct postponing *x)
+static bool drops_items(const struct postponing *x)
 {
-	const struct payload_meeting call = call_of(x, x->meeting);
-	struct err_text text = {""};
-	const enum err err = meeting_check_form(&call, &text);
+	return (x->next ? item_count(x->next) : x->agenda.count) <
+	       item_count(x->meeting);
+}
 
-	return err ? cli_fail_code(x->cli, err, text.text) : CLI_EXIT_OK;
+/* Another proposal may have paid an item since the first notice. */
+static int check_payments(const struct postponing *x)
+{
+	const struct payload payload = {PAYLOAD_MEETING,
+					.meeting = call_of(x, x->meeting)};
+
+	return repeats_check_replacing(x->cli, &payload,
+				       json_object_get(x->meeting, "items"));
+}
+
+/* Whatever would refuse the call must do so before the cancellation. The node
+ * has checked the date and the agenda, but not the new place. */
+static int check_call(const struct postponing *x)
+{
+	const struct payload payload = {PAYLOAD_MEETING,
+					.meeting = call_of(x, x->meeting)};
+	struct err_text text = {""};
+	const enum err err = meeting_check_form(&payload.meeting, &text);
+
+	if (err)
+		return cli_fail_code(x->cli, err, text.text);
+	if (x->is_cancellation && !drops_items(x) &&
+	    is_in_state(x->meeting, "announced") &&
+	    x->call.starts_ms <= json_get_number(x->meeting, "starts_ms"))
+		return cli_fail_with(
+			x->cli, ERR_WRONG_STATE,
+			"an election with candidates cannot be cancelled, and "
+			"this meeting is already on the last permitted day",
+			"hold the meeting, or choose an earlier date with "
+			"`bcai-gov meeting postpone`");
+
+	const int failed =
+		recipients_check(x->cli, &payload, &(struct action_list){0});
+
+	return failed ? failed : check_payments(x);
+}
+
+static int choose_window(struct postponing *x)
+{
+	const uint64_t length_ms = json_get_number(x->meeting, "ends_ms") -
+				   json_get_number(x->meeting, "starts_ms");
+	struct err_text text = {""};
+
+	if (x->is_cancellation) {
+		x->call.starts_ms = json_get_number(
+			json_object_get(x->outlook, "postponement"),
+			"last_day_ms");
+		x->call.ends_ms = x->call.starts_ms + length_ms;
+		return CLI_EXIT_OK;
+	}
+	if (!cli_option(x->cli, "from"))
+		return cli_fail_code(x->cli, ERR_USAGE,
+				     "give the new start with --from");
+	return agenda_read_window(x->cli, &x->call, length_ms, &text)
+		       ? cli_fail_code(x->cli, ERR_USAGE, text.text)
+		       : CLI_EXIT_OK;
 }
 
 static int plan_call(struct postponing *x)
 {
-	struct cli *cli = x->cli;
-	struct err_text text = {""};
-
-	if (!cli_option(cli, "from"))
-		return cli_fail_code(cli, ERR_USAGE,
-				     "give the new start with --from");
-	if (agenda_read_window(cli, &x->call,
-			       json_get_number(x->meeting, "ends_ms") -
-				       json_get_number(x->meeting, "starts_ms"),
-			       &text))
-		return cli_fail_code(cli, ERR_USAGE, text.text);
-
-	int failed = read_outlook(x, true);
+	int failed = choose_window(x);
 
 	if (!failed)
-		failed = id_recipient(cli, json_get_text(x->meeting, "chair"),
-				      &x->call.chair);
+		failed = read_outlook(x, true);
+	if (!failed)
+		failed =
+			id_recipient(x->cli, json_get_text(x->meeting, "chair"),
+				     &x->call.chair);
 	if (!failed)
 		failed = copy_agenda(x);
-	return failed ? failed : check_form(x);
+	return failed ? failed : check_call(x);
 }
 
 /* The candidates can have changed since the first check. */
@@ -201,6 +283,8 @@ static int send_call(struct postponing *x)
 
 	if (!failed)
 		failed = copy_agenda(x);
+	if (!failed)
+		failed = check_payments(x);
 	if (failed)
 		return failed;
 
@@ -211,21 +295,48 @@ static int send_call(struct postponing *x)
 	return send_step(x, &payload);
 }
 
+static bool has_other_time(const struct postponing *x, const char *option,
+			   const char *field)
+{
+	return option_of(x, option) &&
+	       cli_value(x->cli, option, 0) != json_get_number(x->next, field);
+}
+
+static size_t count_moved(const json_t *outlook)
+{
+	const json_t *items = json_object_get(outlook, "items");
+	size_t count = 0;
+
+	for (size_t i = 0; i < json_array_size(items); i++)
+		count += json_get_flag(json_array_get(items, i),
+				       "moves_candidates");
+	return count;
+}
+
+/* A convener must not approve another plan than the options describe. */
 static int check_same_plan(const struct postponing *x)
 {
-	const uint64_t starts_ms = json_get_number(x->next, "starts_ms");
+	const char *place = option_of(x, "place");
+	const bool keeps_motions =
+		!drops_items(x) &&
+		item_count(x->next) > count_moved(x->outlook);
 	struct err_text text;
 
-	if (cli_value(x->cli, "from", starts_ms) == starts_ms)
+	if (!has_other_time(x, "from", "starts_ms") &&
+	    !has_other_time(x, "until", "ends_ms") &&
+	    (!place || strcmp(place, json_get_text(x->next, "place")) == 0) &&
+	    !(x->only_elections && keeps_motions))
 		return CLI_EXIT_OK;
 	err_set(&text, ERR_WRONG_STATE,
 		"meeting %" PRIu64
-		" already replaces meeting %u, and starts %s",
+		" already replaces meeting %u, and differs from this plan; it "
+		"starts %s",
 		json_get_number(x->next, "meeting"), x->number,
-		show_time(starts_ms));
+		show_time(json_get_number(x->next, "starts_ms")));
 	return cli_fail_with(x->cli, ERR_WRONG_STATE, text.text,
-			     "omit --from to approve that date; for another "
-			     "date, cancel or postpone the newer meeting");
+			     "to approve it, run `bcai-gov meeting postpone` "
+			     "with only --as; otherwise cancel or postpone the "
+			     "newer meeting");
 }
 
 /* ---- Candidacies ---- */
@@ -309,6 +420,35 @@ static void warn_of_lost_consents(const struct postponing *x)
 	}
 }
 
+/* The new call lists none of them, so its approval would not show them. */
+static void show_moved_candidates(const struct postponing *x)
+{
+	const json_t *items = json_object_get(x->outlook, "items");
+
+	for (size_t i = 0; i < json_array_size(items); i++) {
+		const json_t *row = json_array_get(items, i);
+		const uint32_t old = (uint32_t)json_get_number(row, "proposal");
+		struct election_definition d = {0};
+		struct verified_proposal item;
+
+		if (!json_get_flag(row, "moves_candidates"))
+			continue;
+
+		const struct option_set declined =
+			find_consents(x->cli, old, "declined");
+
+		read_candidates(x->cli, &d, &item, old);
+		for (uint32_t j = 0; j < d.option_count; j++)
+			if (!option_set_has(&declined, j))
+				cli_note(x->cli,
+					 "%.*s remains a candidate for \"%s\"",
+					 (int)d.options[j].label.size,
+					 (const char *)d.options[j].label.data,
+					 json_get_text(row, "title"));
+		verified_proposal_fini(&item);
+	}
+}
+
 static int keep_own_candidacies(struct postponing *x)
 {
 	json_auto_t *before =
@@ -316,6 +456,10 @@ static int keep_own_candidacies(struct postponing *x)
 	json_auto_t *after = json_incref(json_object_get(x->next, "agenda"));
 	int failed = CLI_EXIT_OK;
 
+	/* A shorter agenda has only elections that took over their candidates.
+	 */
+	if (json_array_size(after) != json_array_size(before))
+		return CLI_EXIT_OK;
 	for (size_t i = 0; !failed && i < json_array_size(before); i++) {
 		const json_t *old = json_array_get(before, i);
 
@@ -336,15 +480,20 @@ static void present(const struct postponing *x)
 		x->next ? json_get_number(x->next, "starts_ms")
 			: x->call.starts_ms;
 
-	fprintf(stderr,
-		"this cancels meeting #%u, and announces its agenda and "
-		"candidates for %s\n",
-		x->number, show_time(starts_ms));
+	if (x->is_cancellation)
+		cli_note(x->cli, "an election with candidates cannot be "
+				 "cancelled, so it is postponed");
+	fprintf(stderr, "this cancels meeting #%u, and announces %s for %s\n",
+		x->number,
+		drops_items(x) ? "only its elections with candidates"
+			       : "its agenda and candidates",
+		show_time(starts_ms));
+	show_moved_candidates(x);
 	if (is_in_state(x->meeting, "announced") &&
 	    json_get_number(x->meeting, "conveners_needed") > 1)
 		cli_note(x->cli, "your request cannot be withdrawn, and also "
 				 "counts if the other conveners only cancel");
-	if (!is_in_state(x->next, "announced"))
+	if (!is_in_state(x->next, "announced") && !drops_items(x))
 		warn_of_lost_consents(x);
 	if (!x->next)
 		forecast_show_call(x->cli,
@@ -364,7 +513,7 @@ static int take_steps(struct postponing *x)
 	int failed = CLI_EXIT_OK;
 
 	if (is_in_state(x->meeting, "announced") &&
-	    !has_position(x, x->meeting, "cancels"))
+	    needs_step(x, x->meeting, "cancels"))
 		failed = send_step(x, &step);
 	if (failed || x->cli->dry_run ||
 	    (needs_cancellation && is_in_state(x->meeting, "announced")))
@@ -374,35 +523,95 @@ static int take_steps(struct postponing *x)
 	if (!x->next)
 		failed = send_call(x);
 	else if (is_in_state(x->next, "planned") &&
-		 !has_position(x, x->next, "approves"))
+		 needs_step(x, x->next, "approves"))
 		failed = send_step(x, &step);
 	return failed || !is_in_state(x->next, "announced")
 		       ? failed
 		       : keep_own_candidacies(x);
 }
 
+/* Append the option, quoted for a shell, if it was given. */
+static void print_option(FILE *out, const struct postponing *x,
+			 const char *name)
+{
+	const char *value = option_of(x, name);
+
+	if (!value)
+		return;
+	fprintf(out, " --%s '", name);
+	for (; *value; value++)
+		if (*value == '\'')
+			fputs("'\\''", out);
+		else
+			fputc(*value, out);
+	fputc('\'', out);
+}
+
+/* The ledger cannot store the plan before the cancellation, so the other
+ * conveners need all of its options. */
+static void advise_others(const struct postponing *x)
+{
+	char *options = NULL;
+	size_t size = 0;
+	FILE *out = open_memstream(&options, &size);
+
+	assert(out);
+	print_option(out, x, "from");
+	print_option(out, x, "until");
+	print_option(out, x, "place");
+	if (option_of(x, "only-elections"))
+		fputs(" --only-elections", out);
+	(void)fclose(out);
+	cli_note(
+		x->cli,
+		"meeting #%u keeps its date until %s have run `bcai-gov "
+		"meeting %s %u%s`; the new notice then needs as many approvals",
+		x->number,
+		show_some(json_get_number(x->meeting, "conveners_needed"),
+			  "convener"),
+		x->is_cancellation ? "cancel" : "postpone", x->number, options);
+	free(options);
+}
+
 static void advise(const struct postponing *x)
 {
 	if (!x->next)
-		cli_note(
-			x->cli,
-			"meeting #%u keeps its date until %s have run "
-			"`bcai-gov meeting postpone %u --from \"%s\"`; the new "
-			"notice then needs as many approvals",
-			x->number,
-			show_some(
-				json_get_number(x->meeting, "conveners_needed"),
-				"convener"),
-			x->number, cli_option(x->cli, "from"));
+		advise_others(x);
 	else if (is_in_state(x->next, "planned"))
 		cli_note(x->cli,
 			 "the new date needs approval: the other conveners run "
 			 "`bcai-gov meeting postpone %u`",
 			 x->number);
+	else if (x->is_cancellation)
+		cli_note(x->cli,
+			 "for an earlier date, run `bcai-gov meeting postpone "
+			 "%" PRIu64 " --from DATE`",
+			 json_get_number(x->next, "meeting"));
 	if (json_get_flag(x->meeting, "elections_remain"))
 		outlook_show(x->cli, x->outlook,
 			     "without that approval, these elections keep the "
 			     "old date:");
+}
+
+/* The fields with which every `meeting cancel` responds. */
+static void put_cancellation(const struct postponing *x)
+{
+	json_t *remaining = json_array();
+	json_t *item = NULL;
+	size_t i = 0;
+
+	json_array_foreach (json_object_get(x->outlook, "items"), i, item)
+		if (json_get_flag(item, "moves_candidates") &&
+		    !is_in_state(x->next, "announced"))
+			json_push(remaining, json_incref(item));
+	if (x->cli->format == FORMAT_JSON || x->cli->format == FORMAT_NDJSON)
+		json_put(x->sent, "still_open", remaining);
+	else
+		json_decref(remaining);
+	json_put(x->sent, "meeting", json_count(x->number));
+	if (x->next)
+		json_put(x->sent, "postponed_to",
+			 json_count(json_get_number(x->next, "meeting")));
 }
 
 static int report(struct postponing *x)
@@ -413,9 +622,13 @@ static int report(struct postponing *x)
 		return cli_fail_code(cli, ERR_WRONG_STATE,
 				     "the account has already taken its steps "
 				     "to postpone this meeting");
-	json_put(x->sent, "meeting",
-		 x->next ? json_count(json_get_number(x->next, "meeting"))
-			 : json_null());
+	if (x->is_cancellation)
+		put_cancellation(x);
+	else
+		json_put(x->sent, "meeting",
+			 x->next ? json_count(
+					   json_get_number(x->next, "meeting"))
+				 : json_null());
 	if (cli->format == FORMAT_TABLE)
 		cli_emit(cli, json_incref(x->next ? x->next : x->meeting),
 			 meeting_show);
@@ -453,13 +666,8 @@ static int postpone(struct postponing *x)
 	return failed || cli->dry_run ? failed : report(x);
 }
 
-static int cmd_MEETING_POSTPONE(struct cli *cli)
+static int run(struct cli *cli, uint32_t number, bool is_cancellation)
 {
-	struct err_text text = {""};
-	uint32_t number = 0;
-
-	if (cli_word_ordinal(cli, 0, "meetings", &number, &text))
-		return cli_fail_code(cli, ERR_USAGE, text.text);
 	if (!cli_option(cli, "as"))
 		return cli_fail_code(cli, ERR_USAGE, "--as is required");
 
@@ -469,6 +677,8 @@ static int cmd_MEETING_POSTPONE(struct cli *cli)
 	cli->finalized = true;
 	x->cli = cli;
 	x->number = number;
+	x->is_cancellation = is_cancellation;
+	x->only_elections = is_cancellation || cli_flag(cli, "only-elections");
 
 	const int failed = postpone(x);
 
@@ -481,6 +691,41 @@ static int cmd_MEETING_POSTPONE(struct cli *cli)
 	return failed;
 }
 
+int postpone_check_cancellation(struct cli *cli, uint32_t number,
+				bool *postpones)
+{
+	json_t *params = cli_params_number("meeting", number);
+	json_auto_t *outlook = NULL;
+
+	json_put_flag(params, "only_elections", true);
+
+	const int failed = cli_call(cli, "meeting.outlook", params, &outlook);
+
+	*postpones = !failed &&
+		     json_is_object(json_object_get(outlook, "postponement"));
+	return failed;
+}
+
+int postpone_elections(struct cli *cli, uint32_t number)
+{
+	if (cli_option(cli, "nonce"))
+		return cli_fail_with(cli, ERR_USAGE,
+				     "this cancellation postpones an election, "
+				     "which takes several transactions",
+				     "omit --nonce");
+	return run(cli, number, true);
+}
+
+static int cmd_MEETING_POSTPONE(struct cli *cli)
+{
+	struct err_text text = {""};
+	uint32_t number = 0;
+
+	if (cli_word_ordinal(cli, 0, "meetings", &number, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	return run(cli, number, false);
+}
+
 static const struct cli_option OPTIONS[] = {
 	OPTION_AS,
 	{"from", "DATE", false,
@@ -491,6 +736,11 @@ static const struct cli_option OPTIONS[] = {
 	 "Latest end, at most 12 hours later (default: the same duration)",
 	 VALUE_END_DATE, 1},
 	{"place", "TEXT", false, "New place (default: unchanged)"},
+	{"only-elections", NULL, false,
+	 "Postpone only the elections with candidates, and cancel the other "
+	 "items"},
+	OPTION_PAY_AGAIN,
+	OPTION_ACCEPT_LOSS,
 	OPTIONS_END};
 
 const struct cli_command COMMAND_MEETING_POSTPONE = {

@@ -147,8 +147,15 @@ static void show_notice(struct cli *cli, const json_t *m)
 		printf("replaces  meeting #%" PRIu64 "\n",
 		       json_get_number(m, "postponed_from"));
 	if (json_get_number(m, "postponed_to") > 0)
-		printf("new date  in meeting #%" PRIu64 "\n",
-		       json_get_number(m, "postponed_to"));
+		printf("new date  in meeting #%" PRIu64 "%s\n",
+		       json_get_number(m, "postponed_to"),
+		       json_get_flag(m, "postponed") ? ""
+						     : ", not yet approved");
+	if (json_get_flag(m, "elections_remain"))
+		printf("elections keep the old date until a new notice is "
+		       "approved; conveners run `meeting postpone %" PRIu64
+		       "`\n",
+		       json_get_number(m, "meeting"));
 	show_repetitions(json_object_get(m, "terms"));
 	if (json_get_flag(m, "full_ballot"))
 		puts("demands   full ballot: poorly attended items continue "

@@ -88,12 +88,22 @@ int meeting_send(struct cli *cli, struct payload_meeting step)
 	    cli_word_ordinal(cli, 0, "meetings", &step.meeting, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 
+	bool postpones = false;
+	int failed = step.step == MEETING_CANCEL && !cli_signs_offline(cli)
+			     ? postpone_check_cancellation(cli, step.meeting,
+							   &postpones)
+			     : CLI_EXIT_OK;
+
+	if (failed || postpones)
+		return failed ? failed : postpone_elections(cli, step.meeting);
+
 	const struct payload payload = {.kind = PAYLOAD_MEETING,
 					.meeting = step};
 	json_auto_t *still_open =
 		cli_signs_offline(cli) ? NULL : outlook_confirm(cli, &step);
-	int failed = cli_signs_offline(cli) ? CLI_EXIT_OK
-					    : forecast_check(cli, &step);
+
+	if (!cli_signs_offline(cli))
+		failed = forecast_check(cli, &step);
 
 	if (!failed && step.step == MEETING_CALL && can_present(cli))
 		forecast_show_call(cli, &step);
@@ -132,6 +142,7 @@ static int send_step(struct cli *cli, enum meeting_step kind)
 
 static const struct cli_field STEP_OUTPUT[] = {
 	OUT_FROM("still_open", "meeting.outlook:items"),
+	OUT("postponed_to", ID),
 	OUT_GROUP("", TX_OUTPUT),
 	OUT_END,
 };
@@ -162,9 +173,11 @@ STEP_COMMAND(
 	.doc = "Cancel a meeting before it starts",
 	.details = "The author can cancel a planned meeting. After the notice, "
 		   "as many conveners must agree as for the call. An election "
-		   "with candidates still opens on the old date; the command "
-		   "lists such elections. To keep them for a new date, use "
-		   "\"meeting postpone\".");
+		   "with candidates cannot be cancelled, so the command "
+		   "postpones it to the last permitted day; each convener "
+		   "repeats the command to approve that notice. If no "
+		   "permitted date remains, the election opens on the old "
+		   "date.");
 
 STEP_COMMAND(MEETING_CHAIR, 2, .words = "meeting chair",
 	     .arguments = "MEETING MEMBER",

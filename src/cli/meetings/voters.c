@@ -40,6 +40,9 @@ void voters_explain_proxies(struct cli *cli, const json_t *meeting)
 	     "yourself\n"
 	     "          a proxy sees these members with `delegate list "
 	     "--received`");
+	if (json_get_number(meeting, "postponed_from") > 0)
+		puts("          a proxy for the old date may expire too early; "
+		     "check `delegate list`, and name it again");
 	if (rules_param(cli, "delegation.max_proxies", &limit) && limit > 0)
 		printf("          a proxy represents at most %s\n",
 		       show_some(limit, "member"));

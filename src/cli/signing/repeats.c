@@ -100,9 +100,19 @@ struct check {
 	struct repetitions confirmed, found;
 	struct err_text first, last; /* of those that are not confirmed */
 	unsigned unconfirmed;
-	uint64_t undecided; /* an open proposal that they repeat, or 0 */
-	bool is_emergency;  /* a failed search must not block it */
+	uint64_t undecided;	/* an open proposal that they repeat, or 0 */
+	bool is_emergency;	/* a failed search must not block it */
+	const json_t *replaced; /* numbers of proposals, or NULL */
 };
+
+static bool is_replaced(const struct check *c, uint64_t proposal)
+{
+	for (size_t i = 0; i < json_array_size(c->replaced); i++)
+		if (json_integer_value(json_array_get(c->replaced, i)) ==
+		    (json_int_t)proposal)
+			return true;
+	return false;
+}
 
 static void take(struct check *c, const json_t *row, const char *noun,
 		 uint64_t number)
@@ -110,6 +120,8 @@ static void take(struct check *c, const json_t *row, const char *noun,
 	const uint64_t proposal = json_get_number(row, "proposal");
 	struct err_text text;
 
+	if (is_replaced(c, proposal))
+		return;
 	add(&c->found, number, proposal);
 	if (number <= NUMBERS_MAX && c->confirmed.newest[number] > proposal)
 		return;
@@ -201,9 +213,10 @@ bool payload_is_emergency(const struct payload *payload)
 		payload->submit.type == TYPE_EMERGENCY);
 }
 
-int repeats_check(struct cli *cli, const struct payload *payload)
+int repeats_check_replacing(struct cli *cli, const struct payload *payload,
+			    const json_t *replaced)
 {
-	struct check c = {.cli = cli};
+	struct check c = {.cli = cli, .replaced = replaced};
 	char list[LIST_BYTES] = "", hint[ERR_TEXT_BYTES];
 	const char *confirmed;
 	int failed;
@@ -233,4 +246,12 @@ int repeats_check(struct cli *cli, const struct payload *payload)
 		(void)snprintf(hint, sizeof(hint), REMEDY "the option above");
 	}
 	return cli_fail_with(cli, ERR_REPEATED_PAYMENT, c.first.text, hint);
+}
+
+int repeats_check(struct cli *cli, const struct payload *payload)
+{
+	/* That command knows the replaced items, and checks its call itself. */
+	if (cli->command == CLI_MEETING_POSTPONE)
+		return CLI_EXIT_OK;
+	return repeats_check_replacing(cli, payload, NULL);
 }

@@ -23,5 +23,9 @@ bool payload_is_emergency(const struct payload *payload);
 /* Check what a proposal, a council act or a meeting's items would pay. Returns
  * the exit code. Does nothing in a command without that option. */
 int repeats_check(struct cli *cli, const struct payload *payload);
+/* The same, but the proposals whose numbers are in the array `replaced` do not
+ * count, because the payload takes their place. */
+int repeats_check_replacing(struct cli *cli, const struct payload *payload,
+			    const json_t *replaced);
 
 #endif

@@ -162,6 +162,8 @@ static bool follows_in_time(const struct governance *g,
 	       notice_ms <= later(m->starts_ms, MEETING_HORIZON_MS);
 }
 
+/* The new agenda has all items, or only elections of offices, in their order.
+ */
 static bool replaces(const struct governance *g, const struct meeting *next,
 		     const struct meeting *m)
 {
@@ -169,21 +171,27 @@ static bool replaces(const struct governance *g, const struct meeting *next,
 		return false;
 
 	uint32_t place = 0;
+	uint32_t copies = 0;
+	bool has_motion = false;
 
 	/* The session can insert amendments and run-offs, and append motions.
 	 */
 	for (uint32_t i = 0; i < next->item_count; i++) {
-		const struct entry *e = entry_of(g, next->items[i]);
+		const struct proposal *p =
+			governance_proposal(g, next->items[i]);
 
-		if (e->p.conditions.is_from_floor ||
-		    e->p.conditions.run_off_of > 0 || item_is_amendment(&e->p))
+		if (p->conditions.is_from_floor ||
+		    p->conditions.run_off_of > 0 || item_is_amendment(p))
 			continue;
-		if (place == m->item_count ||
-		    !is_same_item(governance_proposal(g, m->items[place++]),
-				  &e->p))
-			return false;
+		do {
+			if (place == m->item_count)
+				return false;
+		} while (!is_same_item(
+			governance_proposal(g, m->items[place++]), p));
+		copies++;
+		has_motion |= p->election.office == OFFICE_NONE;
 	}
-	return place == m->item_count;
+	return copies == m->item_count || !has_motion;
 }
 
 const struct meeting *meeting_postponed_to(const struct governance *g,
@@ -209,6 +217,112 @@ const struct meeting *meeting_postponed_from(const struct governance *g,
 								    : NULL;
 	}
 	return NULL;
+}
+
+uint32_t item_postponed_to(const struct governance *g, const struct proposal *p)
+{
+	const struct meeting *m = meeting_of(g, p->conditions.meeting);
+	const struct meeting *next = m && p->state == STATE_CANCELLED
+					     ? meeting_postponed_to(g, m)
+					     : NULL;
+
+	if (!next || next->announced_ms == 0)
+		return 0;
+	for (uint32_t i = 0; i < next->item_count; i++) {
+		const struct proposal *copy =
+			governance_proposal(g, next->items[i]);
+
+		if (copy->conditions.replaces > 0 &&
+				    copy->election.office != OFFICE_NONE
+			    ? copy->conditions.replaces == p->number
+			    : p->reason == REASON_MEETING_CANCELLED &&
+				      is_same_item(p, copy))
+			return next->number;
+	}
+	return 0;
+}
+
+/* ---- Proxies for an earlier date ---- */
+
+static uint64_t earliest_former_start_ms(const struct governance *g,
+					 const struct meeting *m)
+{
+	uint64_t start_ms = UINT64_MAX;
+
+	for (uint32_t i = 0; i < NEIGHBOURS_MAX; i++) {
+		m = meeting_postponed_from(g, m);
+		if (!m)
+			break;
+		if (m->starts_ms < start_ms)
+			start_ms = m->starts_ms;
+	}
+	return start_ms;
+}
+
+/* SPEC governance 10.2. Returns NULL if the account has no delegate then. */
+static const struct governance_delegation *
+delegation_at(const struct governance_delegation *all, uint32_t count,
+	      uint32_t type_bit, uint64_t time_ms)
+{
+	const struct governance_delegation *found = NULL;
+
+	for (const struct governance_delegation *d = all; d < all + count;
+	     d++) {
+		if (d->expires_ms > 0 && d->expires_ms <= time_ms)
+			continue;
+		if (d->kind == DELEGATION_CONDITIONAL && (d->types & type_bit))
+			return d->target == NO_ACCOUNT ? NULL : d;
+		if (d->kind == DELEGATION_FULL)
+			found = d;
+	}
+	return found;
+}
+
+/* A motion from the floor is a standard proposal. */
+static uint32_t agenda_types(const struct governance *g,
+			     const struct meeting *m)
+{
+	uint32_t types = 1U << (TYPE_STANDARD - 1);
+
+	for (uint32_t i = 0; i < m->item_count; i++)
+		types |= 1U << (governance_proposal(g, m->items[i])->type - 1);
+	return types;
+}
+
+uint32_t postponement_lapsing_proxies(struct lapsing_proxy *out,
+				      const struct governance *g,
+				      const struct meeting *m, uint32_t account)
+{
+	const uint64_t former_ms = earliest_former_start_ms(g, m);
+
+	if (m->state != MEETING_ANNOUNCED || former_ms == UINT64_MAX)
+		return 0;
+
+	struct governance_delegation all[LIMIT_DELEGATIONS];
+	const uint32_t given = governance_delegations(g, all, account);
+	const uint32_t types = agenda_types(g, m);
+	uint32_t count = 0;
+
+	for (uint32_t t = 0; t < PROPOSAL_TYPES; t++) {
+		const uint32_t bit = 1U << t;
+		const struct governance_delegation *before =
+			delegation_at(all, given, bit, former_ms);
+		const struct governance_delegation *after =
+			delegation_at(all, given, bit, m->ends_ms - 1);
+		uint32_t row = 0;
+
+		if (!(types & bit) || !before ||
+		    (after && after->target == before->target) ||
+		    before->expires_ms == 0 || before->expires_ms >= m->ends_ms)
+			continue;
+		while (row < count && out[row].target != before->target)
+			row++;
+		if (row == count)
+			out[count++] =
+				(struct lapsing_proxy){before->target, 0};
+		out[row].types |= bit;
+	}
+	return count;
 }
 
 /* ---- A new date ---- */
@@ -254,11 +368,20 @@ static enum err check_repetitions(const struct governance *g,
 				  const struct payload_meeting *call,
 				  uint64_t now_ms, struct err_text *text)
 {
-	for (uint32_t i = 0; i < m->item_count && i < call->item_count; i++) {
+	const bool only_elections = call->item_count < m->item_count;
+	uint32_t copy = 0;
+
+	for (uint32_t i = 0; i < m->item_count && copy < call->item_count;
+	     i++) {
 		const struct proposal *item =
 			governance_proposal(g, m->items[i]);
+
+		if (only_elections &&
+		    !postponement_moves_candidates(g, item, now_ms))
+			continue;
+
 		struct item_plan plan = {item->type, item->text_hash,
-					 call->items[i].actions,
+					 call->items[copy++].actions,
 					 call->starts_ms};
 
 		if (m->terms[i].repeats == 0 ||
@@ -297,6 +420,21 @@ enum err postponement_check(const struct governance *g,
 	return err ? err : notice_check_call(g, ctx, call, m->number, text);
 }
 
+/* The limit has the time of day of the first notice, which may be at night. */
+static uint64_t last_day_ms(const struct postponement *limits,
+			    const struct meeting *m)
+{
+	const uint64_t start_ms = m->starts_ms / MINUTE_MS * MINUTE_MS;
+
+	if (limits->latest_ms < start_ms)
+		return limits->latest_ms;
+
+	const uint64_t usual_ms =
+		limits->latest_ms - (limits->latest_ms - start_ms) % MS_DAY;
+
+	return usual_ms < limits->earliest_ms ? limits->latest_ms : usual_ms;
+}
+
 enum err postponement_bounds(struct postponement *out,
 			     const struct governance *g,
 			     const struct meeting *m,
@@ -330,6 +468,7 @@ enum err postponement_bounds(struct postponement *out,
 			out->latest_ms = moved.starts_ms;
 		step = step > 1 ? (step + 1) / 2 : 0;
 	}
+	out->last_day_ms = last_day_ms(out, m);
 	return ERR_OK;
 }
 

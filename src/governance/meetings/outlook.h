@@ -2,8 +2,8 @@
  * postpone or repeat it. SPEC meetings 7.
  *
  * The ledger has no step that postpones a meeting. A postponement is a
- * cancellation and a new call with the same title and agenda, and this module
- * recognises such pairs. It changes nothing. */
+ * cancellation and a new call with the same title, and with the same agenda or
+ * only its elections. This module recognises such pairs. It changes nothing. */
 #ifndef BCAI_GOVERNANCE_MEETINGS_OUTLOOK_H
 #define BCAI_GOVERNANCE_MEETINGS_OUTLOOK_H
 
@@ -51,8 +51,24 @@ const struct meeting *meeting_postponed_to(const struct governance *g,
 					   const struct meeting *m);
 const struct meeting *meeting_postponed_from(const struct governance *g,
 					     const struct meeting *m);
+/* The announced meeting that has taken over a cancelled item, or 0. */
+uint32_t item_postponed_to(const struct governance *g,
+			   const struct proposal *p);
 
-/* The functions below take the call with which a client would postpone `m`. */
+struct lapsing_proxy {
+	uint32_t target;
+	uint32_t types; /* bit type - 1 */
+};
+
+/* The account's proxies that cover an earlier date of `m`, but expire before
+ * its end. `out` takes PROPOSAL_TYPES rows. Returns their number. */
+uint32_t postponement_lapsing_proxies(struct lapsing_proxy *out,
+				      const struct governance *g,
+				      const struct meeting *m,
+				      uint32_t account);
+
+/* The functions below take the call with which a client would postpone `m`. It
+ * has all items, or those for which postponement_moves_candidates is true. */
 
 /* Check the call, as if `m` had been cancelled. */
 MUST_USE enum err postponement_check(const struct governance *g,
@@ -63,6 +79,8 @@ MUST_USE enum err postponement_check(const struct governance *g,
 
 struct postponement {
 	uint64_t earliest_ms, latest_ms; /* of the start, in whole minutes */
+	/* The latest start at the meeting's time of day, or else latest_ms. */
+	uint64_t last_day_ms;
 	/* The ledger refuses the call until `m` has been cancelled. */
 	bool needs_cancellation;
 };

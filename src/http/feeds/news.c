@@ -677,7 +677,9 @@ static void add_cancellation(struct news *n, struct buffer *out,
 		.number = json_get_number(m, "meeting"),
 		.kind = "meeting-cancelled",
 		.time_ms = json_get_number(m, "ended_ms"),
-		.headline = w->meeting_cancelled,
+		.headline = json_get_flag(m, "elections_remain")
+				    ? w->election_keeps_date
+				    : w->meeting_cancelled,
 		.title = json_get_text(m, "title"),
 		.body = json_get_flag(m, "elections_remain")
 				? w->election_remains
@@ -708,27 +710,70 @@ static json_t *ask_cancelled(const struct digest *d)
 			 CANCELLED_MAX);
 }
 
-static bool take_meetings(struct digest *d, struct buffer *out, json_t *page)
-{
-	const json_t *meetings = json_object_get(page, "meetings");
-
-	for (size_t i = 0; i < json_array_size(meetings); i++) {
-		const json_t *m = json_array_get(meetings, i);
-
-		if (says(m, "state", "cancelled"))
-			add_cancellation((struct news *)d, out, m);
-		else
-			add_notice((struct news *)d, out, m);
-	}
-	return false;
-}
-
 static const json_t *find_account(const json_t *rows, const char *key)
 {
 	for (size_t i = 0; i < json_array_size(rows); i++)
 		if (says(json_array_get(rows, i), "account", key))
 			return json_array_get(rows, i);
 	return NULL;
+}
+
+/* Whether the account is a convener who has yet to join a colleague's request
+ * to cancel. Once a new meeting is planned, its entry has the request. */
+static bool awaits_agreement(const struct news *n, const json_t *m,
+			     const json_t *conveners)
+{
+	const json_t *positions = json_object_get(m, "positions");
+
+	if (!find_account(conveners, n->key) ||
+	    json_get_number(m, "postponed_to") > 0 ||
+	    json_get_flag(find_account(positions, n->key), "cancels"))
+		return false;
+	for (size_t i = 0; i < json_array_size(positions); i++) {
+		const json_t *row = json_array_get(positions, i);
+
+		if (json_get_flag(row, "cancels") &&
+		    find_account(conveners, json_get_text(row, "account")))
+			return true;
+	}
+	return false;
+}
+
+/* Only for mail, because the ledger does not record the time of a request. */
+static void add_request(struct news *n, struct buffer *out, const json_t *m,
+			const json_t *conveners)
+{
+	const struct atom_entry entry = {
+		.page = "meeting",
+		.number = json_get_number(m, "meeting"),
+		.kind = "meeting-change",
+		.account = n->feed.account,
+		.headline = n->feed.words->change_requested,
+		.title = json_get_text(m, "title"),
+		.body = n->feed.words->date_stays,
+		.deadline_ms = json_get_number(m, "starts_ms"),
+	};
+
+	if (n->reader && awaits_agreement(n, m, conveners))
+		add_entry(n, out, &entry);
+}
+
+static bool take_meetings(struct digest *d, struct buffer *out, json_t *page)
+{
+	const json_t *meetings = json_object_get(page, "meetings");
+	struct news *n = (struct news *)d;
+
+	for (size_t i = 0; i < json_array_size(meetings); i++) {
+		const json_t *m = json_array_get(meetings, i);
+
+		if (says(m, "state", "cancelled")) {
+			add_cancellation(n, out, m);
+			continue;
+		}
+		add_notice(n, out, m);
+		add_request(n, out, m, json_object_get(page, "conveners"));
+	}
+	return false;
 }
 
 /* Only for mail, because a plan has no date that a feed could show. */

@@ -19,9 +19,16 @@ static const struct words LANGUAGES[] = {
 		.see_meeting = "The chair can close each vote and the meeting "
 			       "early. Agenda and votes: ",
 		.meeting_postponed = "Meeting rescheduled: ",
+		.election_keeps_date =
+			"Meeting cancelled, but its election keeps the date: ",
 		.election_remains =
-			"The cancellation does not stop an election on its "
-			"agenda. Voting opens at the planned start: ",
+			"Until the conveners approve a new notice, the "
+			"election keeps its old date. Voting opens: ",
+		.change_requested =
+			"A convener asks to postpone or cancel a meeting: ",
+		.date_stays = "Ask that convener for the link with the new "
+			      "date and place. Until enough conveners agree, "
+			      "the meeting keeps its date: ",
 		.was_planned = "It was planned for ",
 		.votes = "Votes",
 		.ends_if_attended = "This short vote continues unless enough "
@@ -126,9 +133,17 @@ static const struct words LANGUAGES[] = {
 			       "und die Versammlung früher beenden. "
 			       "Tagesordnung und Abstimmungen: ",
 		.meeting_postponed = "Versammlung verlegt: ",
-		.election_remains = "Eine Wahl auf der Tagesordnung findet "
-				    "trotz der Absage statt. Die Abstimmung "
-				    "öffnet zum geplanten Beginn: ",
+		.election_keeps_date =
+			"Versammlung abgesagt, die Wahl behält ihren Termin: ",
+		.election_remains =
+			"Bis die Einberufenden einer neuen Einladung "
+			"zustimmen, bleibt es für die Wahl beim alten Termin. "
+			"Die Abstimmung öffnet: ",
+		.change_requested =
+			"Verlegung oder Absage einer Versammlung beantragt: ",
+		.date_stays = "Lassen Sie sich den Link mit dem neuen Termin "
+			      "und Ort senden. Bis genug Einberufende "
+			      "zustimmen, gilt der bisherige Termin: ",
 		.was_planned = "Geplanter Beginn: ",
 		.votes = "Abstimmungen",
 		.ends_if_attended =
@@ -244,9 +259,16 @@ static const struct words LANGUAGES[] = {
 			"La presidencia puede cerrar antes cada votación y la "
 			"asamblea. Orden del día y votaciones: ",
 		.meeting_postponed = "Asamblea con nueva fecha: ",
-		.election_remains =
-			"La cancelación no detiene una elección del orden del "
-			"día. La votación se abre a la hora prevista: ",
+		.election_keeps_date = "Asamblea cancelada, pero su elección "
+				       "mantiene la fecha: ",
+		.election_remains = "Hasta que los convocantes aprueben una "
+				    "nueva convocatoria, la elección mantiene "
+				    "su fecha. La votación se abre: ",
+		.change_requested =
+			"Un convocante pide aplazar o cancelar una asamblea: ",
+		.date_stays = "Pídale el enlace con la nueva fecha y el lugar. "
+			      "Hasta que acepten suficientes convocantes, la "
+			      "asamblea mantiene su fecha: ",
 		.was_planned = "Inicio previsto: ",
 		.votes = "Votaciones",
 		.ends_if_attended =
@@ -356,9 +378,17 @@ static const struct words LANGUAGES[] = {
 		.see_meeting = "La présidence peut clore plus tôt chaque vote "
 			       "et l’assemblée. Ordre du jour et votes : ",
 		.meeting_postponed = "Assemblée déplacée : ",
+		.election_keeps_date =
+			"Assemblée annulée, mais son élection garde sa date : ",
 		.election_remains =
-			"L’annulation n’arrête pas une élection de l’ordre du "
-			"jour. Le vote ouvre à l’heure prévue : ",
+			"Tant que les convocateurs n’ont pas approuvé une "
+			"nouvelle convocation, l’élection garde sa date. Le "
+			"vote ouvre : ",
+		.change_requested = "Un convocateur demande de reporter ou "
+				    "d’annuler une assemblée : ",
+		.date_stays = "Demandez-lui le lien avec la nouvelle date et "
+			      "le lieu. Jusqu’à l’accord d’assez de "
+			      "convocateurs, l’assemblée garde sa date : ",
 		.was_planned = "Début prévu : ",
 		.votes = "Votes",
 		.ends_if_attended = "Ce vote court sera prolongé si trop peu "

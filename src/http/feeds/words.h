@@ -28,7 +28,8 @@ struct words {
 		*was_planned, *advisory, *advisory_result;
 	const char *advisory_passed, *advisory_rejected;
 	const char *meeting_planned, *approve_until;
-	const char *meeting_postponed, *election_remains;
+	const char *meeting_postponed, *election_keeps_date, *election_remains;
+	const char *change_requested, *date_stays;
 	const char *lent_marks, *lent_none, *lent_hidden, *lent_secret;
 	const char *replacing, *object, *object_until, *replaced, *appeal;
 	const char *delegate_left, *guardian_left, *choose_another;

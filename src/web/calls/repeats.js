@@ -39,13 +39,13 @@ async function repeatsOf({ title, type = "standard", actions = [], proposal }) {
 
 /** A box for each repetition in a proposal, or in a meeting's items. `check` throws unless all are ticked. It searches
  * again, because another proposal may have been submitted since the preview.
- * @param {Parameters<typeof repeatsOf>[0][]} items */
-export async function repeatConfirmation(items) {
+ * @param {Parameters<typeof repeatsOf>[0][]} items @param {number[]} replaced the proposals whose place they take */
+export async function repeatConfirmation(items, replaced = []) {
 	const element = h("div", "stack");
 	/** @type {Map<string, HTMLInputElement>} */
 	const boxes = new Map();
 	async function search() {
-		const repeats = (await Promise.all(items.map(repeatsOf))).flat();
+		const repeats = (await Promise.all(items.map(repeatsOf))).flat().filter(({ proposal }) => !replaced.includes(proposal ?? 0));
 		const rows = repeats.map((each) => {
 			const key = JSON.stringify({ ...each, status: "" });
 			const box = boxes.get(key) ?? h("input", { type: "checkbox", "data-transient": true });

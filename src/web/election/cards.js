@@ -53,7 +53,7 @@ function effectNotice({ proposal }, definition) {
 
 /** The related elections, and the winners' wait for the end of a term. The notices stay empty
  * without a proof. @param {Proposal} shown */
-function courseNotices({ proposal }) {
+function courseNotices({ proposal, postponed_to }) {
 	const place = h("div", { class: "stack", hidden: true });
 	/** @param {import("../lib/words.js").Phrase} phrase @param {number} number */
 	const related = (phrase, number) =>
@@ -64,7 +64,7 @@ function courseNotices({ proposal }) {
 		const lines = [
 			related("elect.replacesCall", value.replaces),
 			related("elect.runOffOf", value.run_off_of),
-			related(value.state === "rejected" ? "elect.runOff" : "elect.replaced", value.continued_in),
+			!postponed_to && related(value.state === "rejected" ? "elect.runOff" : "elect.replaced", value.continued_in),
 			value.handover_ms && t("elect.handover", { time: moment(value.handover_ms) }),
 		].flatMap((line) => (line ? notice("info", h("p", "", line)) : []));
 		place.hidden = !lines.length;

@@ -22,7 +22,7 @@
 /** @import { Conveners, Forecast, Meeting, Terms } from "../protocol/meetings.js" */
 /** @typedef {Meeting & Conveners & {agenda: Row[], may_demand?: boolean,
  *	terms?: (Terms & {proposal: number})[],
- *	postponed_to?: number, postponed_from?: number, postponed?: boolean, elections_remain?: boolean}} FullMeeting */
+ *	lapsing_proxies?: {target: string, target_name: Maybe, types: string[], renewable: boolean}[]}} FullMeeting */
 /** @typedef {{mechanism?: string, quorum_bp: number, counts_abstain: boolean, counts_against: boolean,
  *	floor_bp?: number, approval_bp: number, strict: boolean}} Thresholds */
 /** @typedef {{required: string, reached: Maybe, met: boolean | null}} Hurdle */
@@ -38,7 +38,7 @@
  *	approval: {threshold_bp: number, strict: boolean, met: boolean | null, ballots_needed?: number}}} Tally */
 /** @typedef {Row & {description: string, submitted_ms: string,
  *	actions: Action[], actions_layout: string, tally: Tally,
- *	candidate_names?: Record<string, Maybe>, text_hidden?: boolean,
+ *	candidate_names?: Record<string, Maybe>, text_hidden?: boolean, postponed_to?: number,
  *	forecast?: {vote_kind: Maybe}, cannot_pass?: CannotPass,
  *	extended_ms?: string, halted_ms?: string, reported_loss_ms?: string, repeated_in?: number,
  *	trustees?: {spoiled: number, list: {key: string, name: Maybe}[]} | null,
@@ -55,7 +55,7 @@
 /** @typedef {{proposal: number, title: string, fate: string, opens_ms: Maybe, ends_ms: Maybe,
  *	may_have_run_off: boolean, may_withdraw: boolean, moves_candidates: boolean}} ItemOutlook */
 /** @typedef {{items: ItemOutlook[], missed_quorum: {proposal: number, title: string, until_ms: string}[],
- *	postponement: {earliest_ms: string, latest_ms: string, needs_cancellation: boolean} | null}} Outlook */
+ *	postponement: {earliest_ms: string, latest_ms: string, last_day_ms: string, needs_cancellation: boolean} | null}} Outlook */
 /** @typedef {{why: string, until_ms: Maybe, stake: Maybe}} Obstacle */
 /** @typedef {{choice: string, reason: string, weight: string,
  *	delegated?: string, spoiled?: boolean, proxy?: Maybe, proxy_name?: Maybe,

@@ -1,8 +1,9 @@
 // The items of an announced meeting, with their candidates, turnout or verified result.
+import { agenda as ownAgenda } from "../lib/agenda.js";
 import { newsHeight } from "../lib/checks.js";
 import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
-import { definitionOf } from "../lib/elections.js";
+import { definitionOf, loadElections } from "../lib/elections.js";
 import { reload } from "../lib/route.js";
 import { ask, noneIf, send, session } from "../lib/session.js";
 import { UNDECIDED } from "../lib/units.js";
@@ -52,6 +53,15 @@ export async function itemResult(item) {
 	return h("div", "pair item-result", h("div", "", resultSummary(vote)), h("div", "", countSummary(vote)));
 }
 
+/** A listed candidate must accept, for example again after a postponement. @param {Proposal} shown */
+async function pendingConsent(shown) {
+	const standing = (await ownAgenda(false)).find(({ proposal }) => proposal === shown.proposal);
+	if (standing?.candidacy?.consent !== "pending") return null;
+	const element = await (await loadElections()).consentCard(shown, true, standing);
+	element?.querySelector("details")?.setAttribute("open", "");
+	return element && Object.assign(element, { id: `candidacy-${shown.proposal}` });
+}
+
 /** Members stand until the chair opens the election. @param {Proposal} shown */
 async function candidacy(shown) {
 	const { proposal } = shown;
@@ -61,7 +71,8 @@ async function candidacy(shown) {
 	const isMine = (/** @type {{account?: string | null}} */ { account }) => account === session.me?.account;
 	const endorsing = (office.endorsers > 0 || office.shortlist_places > 0) && link("/offices", t("office.endorse"));
 	const isSeated = keepsSeat(office.holders.find(isMine), office, shown);
-	if (!office.nominations_end_ms || isSeated || definitionOf(shown).options.some(isMine)) return endorsing;
+	if (definitionOf(shown).options.some(isMine)) return [endorsing, await pendingConsent(shown)];
+	if (!office.nominations_end_ms || isSeated) return endorsing;
 	const statement = textarea("statement", 2);
 	const fields = [
 		field(t("office.statement"), statement, t("office.statementHint")),

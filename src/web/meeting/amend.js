@@ -3,11 +3,11 @@ import { Mistake } from "../lib/mistake.js";
 import { readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
 import { fold, quiet } from "../parts/basics.js";
-import { action, field, form, input, readText, submit, textarea } from "../parts/form.js";
+import { field, form, input, readText, submit, textarea } from "../parts/form.js";
 import { isInSession } from "../parts/meeting-card.js";
 import { decodeActions, encodeActions } from "../protocol/actions.js";
 import { readOutlook } from "./fates.js";
-import { explain, isChair, LINE_BYTES, take, TEXT_BYTES } from "./steps.js";
+import { explain, isChair, LINE_BYTES, take, TEXT_BYTES, withdrawButton } from "./steps.js";
 
 /** @import { Action, FullMeeting, Proposal, Row } from "../lib/answers.js" */
 
@@ -40,7 +40,8 @@ function amendForm(meeting, { proposal, type, title, description, actions_layout
 }
 
 /** @param {FullMeeting} meeting @param {Row} item one that waits for the chair */
-export async function amendmentTools(meeting, { proposal }) {
+export async function amendmentTools(meeting, item) {
+	const { proposal } = item;
 	const terms = meeting.terms?.find((each) => each.proposal === proposal);
 	if (!terms || !isChair(meeting) || !isInSession(meeting)) return null;
 	const [shown, { items }] = await Promise.all([readProposal(proposal), readOutlook(meeting.meeting)]);
@@ -49,7 +50,7 @@ export async function amendmentTools(meeting, { proposal }) {
 	const tools = fold(
 		t(mayAmend ? "meeting.change" : "meeting.withdraw"),
 		mayAmend && amendForm(meeting, shown),
-		action(`withdraw-${proposal}`, t("meeting.withdraw"), () => take(meeting, "withdraw", { proposal }), "danger"),
+		withdrawButton(meeting, item, `withdraw-${proposal}`),
 	);
 	return Object.assign(tools, { id: `change-${proposal}` });
 }

@@ -2,15 +2,18 @@
 import { h } from "../lib/dom.js";
 import { markStale } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
-import { t } from "../lib/words.js";
-import { card, linkButton, notice, proposalLink, quiet, row } from "../parts/basics.js";
+import { ask, session } from "../lib/session.js";
+import { rich, t } from "../lib/words.js";
+import { card, linkButton, notice, people, proposalLink, quiet, row } from "../parts/basics.js";
 import { action } from "../parts/form.js";
-import { isInSession, isPending } from "../parts/meeting-card.js";
-import { fateList, readOutlook, remaining, remainingElections } from "./fates.js";
+import { isInSession, isPending, openRequests } from "../parts/meeting-card.js";
+import { fateList, readOutlook, remaining, remainingElections, survivors } from "./fates.js";
+import { proposedDate } from "./new-date.js";
 import { postponeForm, secondMeetingForm } from "./postpone.js";
-import { agreement, chairButton, isChair, isMe, take, tool } from "./steps.js";
+import { agreement, chairButton, isChair, isMe, take, tool, withdrawButton } from "./steps.js";
 
 /** @import { FullMeeting, ItemOutlook, Outlook } from "../lib/answers.js" */
+/** @import { NewDate } from "./new-date.js" */
 
 /** A member may have stood since the page was drawn, which changes an election's fate.
  * @param {FullMeeting} meeting @param {Outlook} shown @param {"cancel" | "end"} step */
@@ -39,8 +42,7 @@ function cancelForm(meeting, outlook) {
 /** @param {FullMeeting} meeting @param {Outlook} outlook */
 function endForm(meeting, outlook) {
 	const items = remaining(outlook);
-	const drop = (/** @type {ItemOutlook} */ { proposal, may_withdraw }) =>
-		may_withdraw && action(`drop-${proposal}`, t("meeting.withdraw"), () => take(meeting, "withdraw", { proposal }));
+	const drop = (/** @type {ItemOutlook} */ item) => item.may_withdraw && withdrawButton(meeting, item, `drop-${item.proposal}`);
 	return [
 		h("p", "", t(items.length ? "meeting.endHint" : "meeting.nothingLeft")),
 		items.length > 0 && [fateList(items, drop), quiet(t("meeting.withoutQuorum"))],
@@ -61,23 +63,64 @@ function quorumCard(meeting, outlook) {
 	return card("quorum", t("meeting.missedQuorum"), missed, steps);
 }
 
-/** @param {FullMeeting} meeting @param {Outlook | null} outlook */
-const cancelledNotes = (meeting, outlook) => [
-	Boolean(meeting.postponed_to) && notice("info", t("meeting.postponed"), row(linkButton(`/meeting/${meeting.postponed_to}`, t("meeting.newDate")))),
-	outlook && remainingElections(outlook, "meeting.electionsRemain"),
-];
+/** @param {FullMeeting} meeting */
+const newDateNote = ({ postponed_to, postponed, state }) =>
+	Boolean(postponed_to) &&
+	notice("info",
+		h("p", "", t("meeting.postponed"), !postponed && ` ${t(state === "announced" ? "meeting.dateStays" : "meeting.notApproved")}`),
+		row(linkButton(`/meeting/${postponed_to}`, t("meeting.newDate"))));
+
+/** @param {FullMeeting} meeting @param {NewDate | null} proposed */
+function requestNote(meeting, proposed) {
+	const others = openRequests(meeting, meeting.conveners);
+	const names = people(others.map(({ account }) => account), others.map(({ name }) => name));
+	return others.length > 0 && notice("warn", h("p", "", rich("meeting.requestedBy", { names }), !proposed && ` ${t("meeting.askForLink")}`));
+}
+
+/** @param {"postpone" | "cancel" | "postponeElections"} id @param {HTMLElement | null} content @param {unknown} isOpen */
+const openTool = (id, content, isOpen) => content && Object.assign(tool(id, content), { open: Boolean(isOpen) });
+
+/** A cancellation would let an election open on the old date, so it is offered only if the election cannot be postponed.
+ * @param {FullMeeting} meeting @param {Outlook} outlook @param {Outlook | null} elections the outlook for only those
+ * @param {NewDate | null} proposed */
+async function convenerTools(meeting, outlook, elections, proposed) {
+	const mayCancel = isPending(meeting) && !isInSession(meeting);
+	const plainCancel = mayCancel && !elections && tool("cancel", cancelForm(meeting, outlook));
+	if (meeting.postponed_to) return [plainCancel];
+	const [ofAll, ofElections] = proposed?.onlyElections && elections ? [null, proposed] : [proposed, null];
+	const hasOthers = survivors(outlook).length < meeting.items.length;
+	const showsElections = elections && (mayCancel || hasOthers || ofElections);
+	return [
+		openTool("postpone", await postponeForm(meeting, outlook, false, ofAll), ofAll),
+		showsElections && openTool(mayCancel ? "cancel" : "postponeElections", await postponeForm(meeting, elections, true, ofElections), ofElections),
+		plainCancel,
+	];
+}
+
+/** Returns null unless elections would survive a cancellation, and can be postponed. @param {FullMeeting} meeting @param {Outlook} outlook */
+async function electionsOutlook(meeting, outlook) {
+	if (!survivors(outlook).length || Number(meeting.starts_ms) <= session.client.now()) return null;
+	const elections = await ask("meeting.outlook", { meeting: meeting.meeting, only_elections: true });
+	return elections.postponement ? elections : null;
+}
 
 /** Only those who can act need the outlook, so a full hall does not request it.
- * @param {FullMeeting} meeting @param {string | null} proposedMs the date in a colleague's link */
-export async function endingParts(meeting, proposedMs) {
+ * @param {FullMeeting} meeting @param {URLSearchParams} query it can have a colleague's new date */
+export async function endingParts(meeting, query) {
 	const convenes = meeting.conveners.some(isMe);
 	const outlook = convenes || isChair(meeting) || meeting.elections_remain ? await readOutlook(meeting.meeting) : null;
-	const notes = meeting.state === "cancelled" ? cancelledNotes(meeting, outlook) : outlook && quorumCard(meeting, outlook);
-	if (!outlook) return { notes, tools: [] };
-	const postponing = convenes && !meeting.postponed && (await postponeForm(meeting, outlook, /^\d{1,15}$/.test(`${proposedMs}`) ? proposedMs : null));
+	if (!outlook) return { notes: newDateNote(meeting), tools: [] };
+	const elections = await electionsOutlook(meeting, outlook);
+	const proposed = convenes ? proposedDate(meeting, query) : null;
+	const notes = [
+		newDateNote(meeting),
+		requestNote(meeting, proposed),
+		meeting.state === "cancelled"
+			? remainingElections(outlook, elections ? "meeting.unlessApproved" : "meeting.electionsRemain")
+			: quorumCard(meeting, outlook),
+	];
 	const tools = [
-		postponing && Object.assign(tool("postpone", postponing), { open: Boolean(proposedMs) }),
-		convenes && isPending(meeting) && !isInSession(meeting) && tool("cancel", cancelForm(meeting, outlook)),
+		...(convenes ? await convenerTools(meeting, outlook, elections, proposed) : []),
 		isChair(meeting) && isInSession(meeting) && tool("end", endForm(meeting, outlook)),
 	];
 	return { notes, tools };

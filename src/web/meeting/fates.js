@@ -22,6 +22,9 @@ export const readOutlook = (meeting) => ask("meeting.outlook", { meeting });
 /** @param {Outlook} outlook */
 export const remaining = ({ items }) => items.filter(({ fate }) => fate !== "cancelled");
 
+/** The elections that a cancellation does not stop. A new meeting takes over their candidates. @param {Outlook} outlook */
+export const survivors = ({ items }) => items.filter(({ moves_candidates }) => moves_candidates);
+
 /** @param {ItemOutlook[]} items @param {(item: ItemOutlook) => Child} [tools] */
 export const fateList = (items, tools) =>
 	h("ul", "lines", items.map((item) =>

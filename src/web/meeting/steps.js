@@ -2,7 +2,7 @@
 import { checkName, nodeHeight } from "../lib/checks.js";
 import { confirmed } from "../lib/confirmed.js";
 import { fill, h } from "../lib/dom.js";
-import { definitionOf } from "../lib/elections.js";
+import { definitionOf, loadElections } from "../lib/elections.js";
 import { duration, moment } from "../lib/format.js";
 import { markStale } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
@@ -10,7 +10,7 @@ import { reload } from "../lib/route.js";
 import { ask, askRows, parameters, send, session } from "../lib/session.js";
 import { forCopying, readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
-import { fold, nameOf, notice, quiet } from "../parts/basics.js";
+import { fold, nameOf, notice, quiet, said } from "../parts/basics.js";
 import { refuseBlocked } from "../parts/forecast.js";
 import { action, cleanText, field, form, input, readText, submit, textarea } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
@@ -20,7 +20,7 @@ import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { provenMeeting } from "../protocol/meetings.js";
 import { provenProposal } from "../protocol/proven.js";
 import { ModeField, permittedModes } from "../sealed/mode.js";
-import { readOutlook, remainingElections } from "./fates.js";
+import { readOutlook, remainingElections, survivors } from "./fates.js";
 import { fullAgenda } from "./wording.js";
 
 /** @import { FullMeeting, Proposal, Row } from "../lib/answers.js" */
@@ -49,6 +49,12 @@ async function sendAndReload(payload) {
 /** @param {FullMeeting} meeting @param {string} step @param {object} [fields] */
 export const take = ({ meeting }, step, fields) => sendAndReload({ meeting: { step, meeting, ...fields } });
 
+/** @param {FullMeeting} meeting @param {{proposal: number, title: string}} item @param {string} name of the form */
+export const withdrawButton = (meeting, { proposal, title }, name) =>
+	action(name, t("meeting.withdraw"), async () => {
+		if (confirm(t("meeting.withdrawSure", { title }))) await take(meeting, "withdraw", { proposal });
+	}, "danger");
+
 /** The support for a step among the current conveners. A convener can repeat a step only if that completes it.
  * @param {FullMeeting} meeting @param {(position: FullMeeting["positions"][0]) => boolean} agrees */
 export function agreement({ positions, conveners, conveners_needed: needed }, agrees) {
@@ -75,8 +81,8 @@ export async function checkPlan(meeting, items) {
 /** Adds the member's request, unless it has been made. Returns whether the meeting is cancelled.
  * @param {number} meeting */
 export async function requestCancellation(meeting) {
-	const { state, positions } = await ask("meeting.get", { meeting });
-	if (state !== "announced" || positions.some((each) => each.cancels && isMe(each))) return state === "cancelled";
+	const current = await ask("meeting.get", { meeting });
+	if (current.state !== "announced" || !agreement(current, ({ cancels }) => cancels).mayAgree) return current.state === "cancelled";
 	await confirmed(await send({ meeting: { step: "cancel", meeting } }));
 	return (await ask("meeting.get", { meeting })).state === "cancelled";
 }
@@ -94,6 +100,8 @@ export async function standAgain(number) {
 	const { state, agenda, postponed_from } = await ask("meeting.get", { meeting: number });
 	if (state !== "announced" || !postponed_from) return;
 	const { items } = await ask("meeting.get", { meeting: postponed_from });
+	// A shorter agenda has only elections that took over their candidates.
+	if (agenda.length !== items.length) return;
 	for (const [i, { proposal, election }] of agenda.entries()) {
 		const { office: name, options } = (election && definitionOf(await forCopying(await readProposal(items[i])))) ?? {};
 		if (!name || !(await hasAccepted(items[i])) || (await hasAccepted(proposal))) continue;
@@ -101,13 +109,25 @@ export async function standAgain(number) {
 	}
 }
 
+/** The new call lists none of them, because the ledger moves them with the notice. @param {{proposal: number}} election */
+async function movedCandidates({ proposal }) {
+	const [shown, { optionList }] = await Promise.all([readProposal(proposal), loadElections()]);
+	return h("div", "stack",
+		h("h3", "", rich("meeting.candidatesStay", { title: said(shown.title) })),
+		await optionList(definitionOf(shown), shown.type, shown));
+}
+
 /** @param {FullMeeting} meeting one that is planned */
-async function replacementNotes({ postponed_from }) {
+async function replacementNotes({ postponed_from, items }) {
 	if (!postponed_from) return null;
 	const before = await ask("meeting.get", { meeting: postponed_from });
+	const outlook = before.elections_remain && (await readOutlook(postponed_from));
 	return [
-		notice("info", t("meeting.replaces", { time: moment(before.starts_ms) }), before.state === "announced" && ` ${t("meeting.alsoCancels")}`),
-		before.elections_remain && remainingElections(await readOutlook(postponed_from), "meeting.unlessApproved"),
+		outlook && (await Promise.all(survivors(outlook).map(movedCandidates))),
+		notice("info", t("meeting.replaces", { time: moment(before.starts_ms) }),
+			before.state === "announced" && ` ${t("meeting.alsoCancels")}`,
+			items.length < before.items.length && ` ${t("meeting.itemsDropped")}`),
+		outlook && remainingElections(outlook, "meeting.unlessApproved"),
 	];
 }
 
@@ -118,12 +138,15 @@ export async function approvalCard(meeting) {
 	const { text, mayAgree } = agreement(meeting, ({ approves }) => approves);
 	async function approve() {
 		await checkPlan(meeting, items);
+		// An earlier attempt may have succeeded without a response.
+		const current = await ask("meeting.get", { meeting: meeting.meeting });
+		const isDone = current.state === "announced" || (current.state === "planned" && !agreement(current, ({ approves }) => approves).mayAgree);
 		// The agenda of a postponement is fixed, and its old meeting may already be cancelled.
-		if (!meeting.postponed_from)
+		if (!isDone && !meeting.postponed_from)
 			for (const { proposal, title } of items) refuseBlocked(await ask("meeting.forecast", { proposal }), title);
-		if (meeting.postponed_from) await requestCancellation(meeting.postponed_from);
-		const sent = await send({ meeting: { step: "approve", meeting: meeting.meeting } }).catch(explain("too_many_open", "meeting.tooMany"));
-		await confirmed(sent);
+		if (current.postponed_from) await requestCancellation(current.postponed_from);
+		if (!isDone)
+			await confirmed(await send({ meeting: { step: "approve", meeting: meeting.meeting } }).catch(explain("too_many_open", "meeting.tooMany")));
 		if (meeting.postponed_from) await standAgain(meeting.meeting);
 		reload(t("saved"));
 	}
@@ -244,7 +267,7 @@ function chairForm(meeting) {
 	});
 }
 
-/** @param {"floor" | "proxy" | "demand" | "replace" | "postpone" | "cancel" | "end"} id
+/** @param {"floor" | "proxy" | "demand" | "replace" | "postpone" | "postponeElections" | "cancel" | "end"} id
  * @param {import("../lib/dom.js").Child[]} children */
 export const tool = (id, ...children) => Object.assign(fold(t(`meeting.${id}`), ...children), { id });
 

@@ -1,6 +1,6 @@
 // A meeting. #/meeting plans one, and #/meeting/NUMBER follows the open item, or else shows the
 // agenda. `?agenda=ITEM` shows the agenda while that item is open, and `?screen` suits a projector.
-// `?postpone=TIME` proposes a new start to a convener.
+// `?postpone=TIME` proposes a new date to a convener: see meeting/new-date.js.
 import { qrCode } from "../desk/qr.js";
 import { standingIn } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
@@ -23,6 +23,7 @@ import { badge, card, link, linkButton, notice, quiet, row, said, stateName } fr
 import { columns } from "../parts/columns.js";
 import { isInSession, isPending, meetingLine } from "../parts/meeting-card.js";
 import { loadOfficePhrases } from "../parts/office-rules.js";
+import { proxyRenewals } from "../parts/proxy-renewal.js";
 import { Refusal } from "../protocol/errors.js";
 
 /** @import { FullMeeting, Proposal, Row } from "../lib/answers.js" */
@@ -116,15 +117,16 @@ async function screenPage(meeting, shown) {
 	return [heading(meeting), h("div", { class: "projector", "data-merge": true }, text, code)];
 }
 
-/** @param {FullMeeting} meeting @param {string | null} proposedMs */
-async function agendaPage(meeting, proposedMs) {
-	const ending = endingParts(meeting, proposedMs);
-	const [agenda, { notes }, tools, access, proxies] = await Promise.all([
+/** @param {FullMeeting} meeting @param {URLSearchParams} query */
+async function agendaPage(meeting, query) {
+	const ending = endingParts(meeting, query);
+	const [agenda, { notes }, tools, access, proxies, renewals] = await Promise.all([
 		meeting.state === "planned" ? approvalCard(meeting) : agendaList(meeting),
 		ending,
 		ending.then((parts) => meetingTools(meeting, parts.tools)),
 		accessNotes(meeting),
 		proxiesCard(meeting),
+		proxyRenewals(meeting),
 	]);
 	const links = row(
 		(meeting.agenda.some(hasResult) || meeting.agenda.some(({ withdrawn }) => withdrawn)) &&
@@ -132,7 +134,7 @@ async function agendaPage(meeting, proposedMs) {
 		meeting.state === "announced" && linkButton(`/meeting/${meeting.meeting}?screen`, t("meeting.screen")),
 	);
 	const latest = isInSession(meeting) && (await latestResult(meeting, ITEMS_ON_FIRST_SCREEN));
-	return [heading(meeting), columns([notes, latest, agenda], [access, proxies, tools, links], [])];
+	return [heading(meeting), columns([renewals, notes, latest, agenda], [access, proxies, tools, links], [])];
 }
 
 /** @param {Route} route */
@@ -153,5 +155,5 @@ export default async function meetingPage({ args: [number], query }) {
 	if (query.has("screen")) return screenPage(meeting, shown);
 	if (shown && showsBallot(shown)) return ballotPage(meeting, shown);
 	prefetchAgenda(meeting, height);
-	return agendaPage(meeting, query.get("postpone"));
+	return agendaPage(meeting, query);
 }

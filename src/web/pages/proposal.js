@@ -135,6 +135,7 @@ function cancellation(shown) {
 		return h("p", "", t("proposal.doubled"));
 	if (session.client.token && reason === "its reading of the token was lost" && shown.snapshot_height !== "0")
 		return h("p", "", t("holder.lostVote"));
+	if (shown.postponed_to) return h("p", "", link(`/meeting/${shown.postponed_to}`, t("meeting.itemPostponed")));
 	if (shown.withdrawn)
 		return h("p", "", shown.amended_in ? link(`/proposal/${shown.amended_in}`, t("meeting.amended")) : t("meeting.withdrawn"));
 	if (shown.election?.continued_in || shown.review?.cancelled_by) return null;

@@ -108,6 +108,7 @@ export async function ballotView(shown, { hasNext = true, isCandidacyOpen, ...fe
 		{ id: `vote-${proposal}`, class: "stack ballot-view", "data-merge": true },
 		h("div", "row spread", who, link(`/details/${proposal}`, t("ballot.details"))),
 		restored(shown),
+		Boolean(shown.amends) && notice("info", h("p", "", t("ballot.amended"), " ", link(`/proposal/${shown.amends}`, t("meeting.earlierText")))),
 		warned,
 		consent,
 		description(shown),

@@ -4,7 +4,8 @@ import { moment } from "../lib/format.js";
 import { withLinks } from "../lib/links.js";
 import { ask, askRows, hasMeetingTerms, session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
-import { badge, link, linkButton, row, said } from "./basics.js";
+import { badge, link, linkButton, notice, row, said } from "./basics.js";
+import { proxyRenewals } from "./proxy-renewal.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Meeting } from "../protocol/meetings.js" */
@@ -19,11 +20,12 @@ export function keepsSeat(seat, office, { meeting, election, voting_start_ms }) 
 	return Number(election?.seats) < office.seats && Number(seat?.due_ms) > Math.max(Number(voting_start_ms), session.client.now());
 }
 
-export async function isConvener() {
-	if (!session.oneVoteEach || !session.me) return false;
-	const { conveners } = await ask("meeting.list", { limit: 1 });
-	return conveners.some(({ account }) => account === session.me?.account);
-}
+/** @param {{account: string}} who */
+const isMe = ({ account }) => account === session.me?.account;
+
+const readConveners = async () => (session.oneVoteEach && session.me ? (await ask("meeting.list", { limit: 1 })).conveners : []);
+
+export const isConvener = async () => (await readConveners()).some(isMe);
 
 /** @param {Meeting} meeting */
 export const isPending = ({ state }) => ["planned", "announced"].includes(state);
@@ -40,27 +42,61 @@ export const meetingLine = (meeting) =>
 	row(
 		isInSession(meeting)
 			? badge("good", t("meeting.inSession"))
-			: badge(isPending(meeting) ? "info" : "plain", term("meeting", meeting.state, term("state", meeting.state))),
+			: badge(isPending(meeting) ? "info" : "plain",
+				meeting.postponed ? t("meeting.wasPostponed") : term("meeting", meeting.state, term("state", meeting.state))),
 		h("span", "", moment(meeting.starts_ms), meeting.place && [" · ", placeText(meeting.place)]),
 	);
 
-/** The cards of the pending meetings, the card of the last ended meeting, the pending meetings' items,
- * and whether a plan awaits the member's approval. */
+/** The colleagues whose request to postpone or cancel awaits the member, who is a convener.
+ * @param {Meeting} meeting @param {{account: string}[]} conveners */
+export function openRequests(meeting, conveners) {
+	if (meeting.state !== "announced" || meeting.postponed_to || isInSession(meeting) || !conveners.some(isMe)) return [];
+	const requests = meeting.positions.filter(({ account, cancels }) => cancels && conveners.some((each) => each.account === account));
+	return requests.some(isMe) ? [] : requests;
+}
+
+/** A cancelled meeting stays until its date, because its postponement may be unfinished. @param {Meeting} meeting */
+const lacksNewDate = ({ state, announced_ms, postponed, starts_ms }) =>
+	state === "cancelled" && announced_ms && !postponed && Number(starts_ms) > session.client.now();
+
+/** The label of the step that a convener can take on an upcoming meeting.
+ * @param {Meeting} each @param {{account: string}[]} conveners @returns {Promise<import("../lib/words.js").Phrase | false>} */
+async function convenerStep(each, conveners) {
+	if (!conveners.some(isMe)) return false;
+	if (each.state === "planned") return !each.positions.some((position) => position.approves && isMe(position)) && "meeting.approveNow";
+	if (each.state === "announced") return openRequests(each, conveners).length > 0 && "meeting.requested";
+	if (each.postponed_to) return false;
+	const { postponement } = await ask("meeting.outlook", { meeting: each.meeting, only_elections: Boolean(each.elections_remain) });
+	return Boolean(postponement) && "meeting.setDate";
+}
+
+/** The cards of the upcoming meetings, the card of the last ended meeting, the pending meetings' items,
+ * and whether a meeting awaits a step of the member. */
 export async function meetingCards() {
 	const all = session.oneVoteEach ? await askRows("meeting.list", "meetings", {}, MEETINGS_SEARCHED) : [];
 	all.sort((a, b) => Number(a.starts_ms) - Number(b.starts_ms));
-	const pending = all.filter(isPending);
-	const unapproved = pending.filter(({ state, positions }) =>
-		state === "planned" && !positions.some(({ account, approves }) => approves && account === session.me?.account));
-	const awaited = unapproved.length > 0 && (await isConvener()) ? unapproved : [];
-	const card = (/** @type {Meeting} */ each) =>
-		h(
+	const upcoming = all.filter((each) => isPending(each) || lacksNewDate(each));
+	const conveners = upcoming.some(({ state, positions }) => state !== "announced" || positions.some(({ cancels }) => cancels))
+		? await readConveners()
+		: [];
+	let needsApproval = false;
+	/** @param {Meeting} each */
+	async function card(each) {
+		const [step, renewals] = await Promise.all([upcoming.includes(each) && convenerStep(each, conveners), proxyRenewals(each)]);
+		// Without an election, a cancellation may be all that the conveners want.
+		const isDue = step && (isPending(each) || each.elections_remain);
+		if (isDue || renewals.length) needsApproval = true;
+		return h(
 			"article",
 			{ id: `meeting-${each.meeting}`, class: "card" },
 			h("h2", "", link(`/meeting/${each.meeting}`, said(each.title))),
 			meetingLine(each),
-			awaited.includes(each) && row(linkButton(`/meeting/${each.meeting}`, t("meeting.approveNow"), "primary")),
+			each.elections_remain && notice("warn", t("meeting.keepsDate")),
+			renewals,
+			step && row(linkButton(`/meeting/${each.meeting}`, t(step), isDue ? "primary" : "")),
 		);
-	const ended = all.filter(({ state }) => state === "ended").slice(-1).map(card);
-	return { cards: pending.map(card), ended, items: new Set(pending.flatMap(({ items }) => items)), needsApproval: awaited.length > 0 };
+	}
+	const last = all.filter(({ state }) => state === "ended").slice(-1);
+	const [cards, ended] = await Promise.all([upcoming, last].map((list) => Promise.all(list.map(card))));
+	return { cards, ended, items: new Set(all.filter(isPending).flatMap(({ items }) => items)), needsApproval };
 }

@@ -19,7 +19,8 @@ import { decodeAccount, recordKey } from "./records.js";
  *   author_name: string | null, chair: string, chair_name: string | null, approve_by_ms: string, replace_by_ms?: string,
  *   announced_ms: string | null, starts_ms: string, ends_ms: string, ended_ms: string | null,
  *   full_ballot: boolean, demands_needed: number, items: number[], positions: Position[],
- *   demands: Person[]}} Meeting */
+ *   demands: Person[], postponed_to?: number, postponed_from?: number, postponed?: boolean,
+ *   elections_remain?: boolean}} Meeting */
 /** @typedef {{conveners: Person[], conveners_needed: number, notice_ms: string}} Conveners */
 /** @typedef {{all_seats: boolean, repeats: number | null}} Terms */
 /** The result of `meeting.forecast`.

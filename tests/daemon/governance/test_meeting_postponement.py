@@ -94,14 +94,97 @@ def test_postponement_keeps_candidates_and_sends_one_mail(context: Context) -> N
         assert len(mail()) == 1
 
         cancel = "meeting", "cancel", 3, "--as", "ana"
-        club.expect_text((*cancel, "--dry-run"), "does not stop these elections", '#6 "Board" opens',
-                         "meeting postpone 3 --from", absent=["Accounts"])
-        election, = club.run(*cancel)["still_open"]
-        assert (election["proposal"], election["fate"]) == (6, "opens")
+        club.expect_text((*cancel, "--dry-run"), "cannot be cancelled, so it is postponed",
+                         "only its elections with candidates", "cho remains a candidate")
+        result = club.run(*cancel)
+        assert (result["meeting"], result["postponed_to"], result["still_open"]) == (3, 4, [])
+        assert accepted(club, 7) == ["ana", "cho"]
         notice, = mail()
-        assert "does not stop an election" in notice.text and "* Board\n  Voting period: " in notice.text
-        meetings.begin(club.net, 3)
-        club.net.wait_state(6, "voting")
+        assert notice["Subject"] == "Meeting rescheduled: General meeting"
+        assert "The other items of the previous notice are cancelled.\nBarn\n1. Board" in notice.text
+        assert [club.node.rpc("proposal.get", proposal=n).get("postponed_to") for n in range(1, 8)] == [
+            2, 2, 3, 3, None, 4, None]
+        club.expect_text(("proposal", "show", 3), "postponed to meeting #3", absent=["was cancelled"])
+
+        # The last day is within 90 days of the first notice, at the meeting's time of day.
+        first, old, last = (club.node.rpc("meeting.get", meeting=n) for n in (1, 3, 4))
+        assert 89 < (int(last["starts_ms"]) - int(first["announced_ms"])) / 1000 / DAY_S <= 90
+        assert start(club, 4)[-5:] == minute(old["starts_ms"])[-5:]
+        refuses(club.node.cli, [(("meeting", "cancel", "4", "--as", "ana"), REFUSED, "last permitted day")])
+        assert states(club)[-1] == "announced"
+
+
+@pytest.mark.slow
+def test_election_without_a_permitted_date_keeps_its_date(context: Context) -> None:
+    club = new_club(context, 1, "meeting.notice_ms=14d")
+    with MailServer(club.folder) as server:
+        mail = mailbox(club, server, "dev")
+        club.run(*call(club, "--elect", "Board", "--privacy", "public", days=85))
+        club.run("office", "stand", "Board", "--as", "cho")
+        mail()
+        club.net.move_on(80 * DAY_S)
+        cancel = "meeting", "cancel", 1, "--as", "ana"
+        club.expect_text((*cancel, "--dry-run"), "neither cancelled nor postponed", '#1 "Board" opens')
+        election, = club.run(*cancel)["still_open"]
+        assert (election["proposal"], election["fate"]) == (1, "opens")
+        notice, = mail()
+        assert "its election keeps the date" in notice.text and "* Board\n  Voting period: " in notice.text
+    meetings.begin(club.net, 1)
+    club.net.wait_state(1, "voting")
+
+
+@pytest.mark.slow
+def test_conveners_who_cancel_postpone_the_election(context: Context) -> None:
+    club = new_club(context, 2)
+    with MailServer(club.folder) as server:
+        mail = mailbox(club, server, "ben")
+        club.run(*call(club, "--motion", "Accounts", "--elect", "Board", "--privacy", "public"))
+        club.run("meeting", "approve", 1, "--as", "ben")
+        club.run("office", "stand", "Board", "--as", "cho")
+        mail()
+        cancel = "meeting", "cancel", "1", "--as"
+        refuses(club.node.cli, [((*cancel, "ana", "--nonce", "9"), USAGE, "several transactions")])
+        club.expect_text((*cancel, "ana"), "keeps its date until 2 conveners have run `bcai-gov meeting cancel 1`")
+        request, = mail()
+        assert request["Subject"] == "A convener asks to postpone or cancel a meeting: General meeting"
+        assert f"keeps its date: {start(club, 1)}" in request.text
+        election, = club.run(*cancel, "ben")["still_open"]
+        assert election["proposal"] == 2
+        club.expect_text(("meeting", "show", 1), "not yet approved", "keep the old date")
+        club.run(*cancel, "ana")
+    assert states(club) == ["cancelled", "announced"] and accepted(club, 3) == ["cho"]
+    meetings.begin(club.net, 1)
+    assert [club.node.rpc("proposal.get", proposal=n)["state"] for n in (1, 2, 3)] == [
+        "cancelled", "cancelled", "submitted"]
+
+
+@pytest.mark.slow
+def test_lapsing_proxy_is_reported(context: Context) -> None:
+    club = new_club(context, 1, "delegation.max_proxies=1")
+
+    def lapsing(meeting: int, name: str) -> list[tuple[str, bool]]:
+        found = club.node.rpc("meeting.get", meeting=meeting, account=club.members("show", name)["account"])
+        return [(row["target_name"], row["renewable"]) for row in found.get("lapsing_proxies", [])]
+
+    with MailServer(club.folder) as server:
+        mail = mailbox(club, server, "dev")
+        club.run(*call(club, "--motion", "Accounts"))
+        club.run("delegate", "set", "cho", "--expires", "6d", "--as", "dev")
+        club.run("delegate", "set", "ana", "--expires", "2d", "--as", "ben")
+        club.run("delegate", "set", "ben", "--expires", "12d", "--as", "ana")
+        assert "too early" not in mail()[0].text
+        club.run(*postpone(club, 1, 9))
+        assert [lapsing(2, name) for name in ("dev", "ben", "ana")] == [[("cho", True)], [], []]
+        notice, = mail()
+        assert "ends too early for the new date: cho\nTo keep it" in notice.text
+
+    # The proxy has expired, and another member has taken the only place.
+    club.net.move_on(7 * DAY_S)
+    club.run(*postpone(club, 2, 9))
+    club.run("delegate", "set", "cho", "--as", "ben")
+    assert [lapsing(3, name) for name in ("dev", "ana")] == [[("cho", False)], [("ben", True)]]
+    club.run("delegate", "set", "ana", "--as", "dev")
+    assert lapsing(3, "dev") == []
 
 
 @pytest.mark.slow
@@ -134,6 +217,7 @@ def test_approval_is_due_before_the_old_election_opens(context: Context) -> None
         club.expect_text(("meeting", "show", 2), deadline)
         notice, = mail()
         assert f"approve it by {start(club, 1)} UTC" in notice.text
+        assert "these elections keep the old date:\n* Board" in notice.text
 
     approve = "meeting", "approve", "2", "--as", "ana"
     club.net.move_on(5 * DAY_S - HOUR_S)
@@ -188,6 +272,7 @@ def test_several_conveners_postpone(context: Context) -> None:
     club.run("meeting", "approve", 1, "--as", "ben")
     club.expect_text(postpone(club, 1, 9), "the other conveners run")
     refuses(club.node.cli, [(postpone(club, 1, 10, "ben"), REFUSED, "already replaces"),
+                            (("meeting", "postpone", "1", "--place", "Barn", "--as", "ben"), REFUSED, "differs"),
                             (("meeting", "postpone", "1", "--as", "ana"), REFUSED, "already taken")])
     club.run("meeting", "postpone", 1, "--as", "ben")
     assert states(club) == ["cancelled", "announced"]
@@ -196,8 +281,10 @@ def test_several_conveners_postpone(context: Context) -> None:
     club.run(*call(club, "--elect", "Board", "--privacy", "public"))
     club.run("meeting", "approve", 3, "--as", "ben")
     club.run("office", "stand", "Board", "--as", "cho")
-    club.expect_text(postpone(club, 3, 20), "keeps its date until 2 conveners")
-    club.expect_text(postpone(club, 3, 20, "ben"), "these elections keep the old date", '#3 "Board"')
+    options = "--place", "Jo's barn", "--only-elections"
+    club.expect_text((*postpone(club, 3, 20), *options), "keeps its date until 2 conveners",
+                     "--place 'Jo'\\''s barn' --only-elections`")
+    club.expect_text((*postpone(club, 3, 20, "ben"), *options), "these elections keep the old date", '#3 "Board"')
     assert club.run("meeting", "show", 4)["replace_by_ms"] == club.run("meeting", "show", 3)["starts_ms"]
     club.run("meeting", "postpone", 3, "--as", "ana")
     assert states(club)[2:] == ["cancelled", "announced"]

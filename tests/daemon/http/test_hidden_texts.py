@@ -125,6 +125,15 @@ def test_hidden_texts_are_neither_mailed_nor_replaced(context: Context) -> None:
                                 expect=3).data["error"]["message"]
 
 
+def test_earlier_copy_is_hidden(context: Context) -> None:
+    club = cooperative(context, params=MEETING_RULES)
+    club.run("meeting", "call", "--as", "ana", "--title", "General meeting", "--motion", ABUSE, "--motion", "Roof",
+             "--from", meetings.date_in(club.net, 2 * 3600))
+    club.run("meeting", "postpone", 1, "--as", "ana", "--from", meetings.date_in(club.net, 4 * 3600))
+    hide(club.node, "proposal:3")
+    assert [row["title"] for row in club.node.rpc("meeting.get", meeting=1)["agenda"]] == ["[hidden]", "Roof"]
+
+
 def test_waiting_notifications_are_hidden(context: Context) -> None:
     """The node stores undelivered notifications with their titles."""
     club, receiver = cooperative(context), Command(context)

@@ -85,3 +85,18 @@ def test_pages_hidden_ground(context: Context) -> None:
         app.enter("Title", "A roof")
         app.press("Preview")
         app.says("This text can never be removed.")
+
+
+def test_open_page_loses_a_hidden_title(context: Context) -> None:
+    """The page of the earlier copy is refreshed when the node returns."""
+    net = cooperative(context, 1, *MEETING_RULES, "halt.min_ms=365d")
+    run(net, "meeting", "call", "--as", "ana", "--title", "General meeting", "--motion", ABUSE,
+        "--from", meetings.date_in(net, 2 * 3600))
+    run(net, "meeting", "postpone", 1, "--as", "ana", "--from", meetings.date_in(net, 4 * 3600))
+    with App(context, net) as app:
+        app.sign_in("ben")
+        app.go("/meeting/1")
+        app.says(ABUSE)
+        hide(net.nodes[0], "proposal:2")
+        app.says("[hidden]")
+        app.lacks(ABUSE)

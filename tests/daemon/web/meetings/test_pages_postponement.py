@@ -33,9 +33,11 @@ def choose_date(app: App, days: float, within: str) -> None:
     app.choose("New start", f"{date:%FT%R}", within)
 
 
-def postpone(app: App, days: float) -> None:
+def postpone(app: App, days: float, place: str = "") -> None:
     app.press("Postpone the meeting")
     choose_date(app, days, "#postpone")
+    if place:
+        app.enter("Place", place, "#postpone")
     app.press("Postpone the meeting", "#postpone form")
 
 
@@ -84,7 +86,7 @@ def test_pages_meeting_with_bad_luck(context: Context) -> None:
         app.wait_text("cho", "#item-2")
         app.go("/meeting/1")
         app.press("Cancel the meeting")
-        app.look("meeting-cancel", "postpone the meeting instead", "does not stop these elections", "Opens on")
+        app.look("meeting-cancel", "cannot be cancelled, only postponed", "Postpone only the election")
         postpone(app, 100)
         app.wait_text("Between", "#postpone .mistake")
         choose_date(app, 20, "#postpone")
@@ -137,10 +139,15 @@ def test_pages_conveners_postpone_together(context: Context) -> None:
     with App(context, net) as app:
         app.sign_in("ana")
         app.go("/meeting/1")
-        postpone(app, 20)
+        postpone(app, 20, "Town hall & annex (rear).")
         arrives(app, "?postpone=")
         link = app.text("#postpone code")
-        visit(app, "ben", link.split("#")[1])
+        app.go("/meeting/1")
+        app.wait_text(link, "#postpone")
+        visit(app, "ben", "/")
+        app.press("Respond to the request to postpone or cancel")
+        app.says("is requested by: ana", "Ask for their link")
+        app.go(link.split("#")[1])
         app.press("Postpone the meeting", "#postpone form")
         arrives(app, "/meeting/2")
         visit(app, "ana", "/meeting/2")
@@ -148,10 +155,77 @@ def test_pages_conveners_postpone_together(context: Context) -> None:
         app.lacks("also cancels that meeting")
         app.press("Approve the notice")
         app.says("Notice given", "Saved")
-        assert net.nodes[0].rpc("meeting.get", meeting=2)["starts_ms"] == link.split("=")[1]
+        assert net.nodes[0].rpc("meeting.get", meeting=2)["starts_ms"] in link
+        assert net.nodes[0].rpc("meeting.get", meeting=2)["place"] == "Town hall & annex (rear)."
         assert [row["consent"] for row in net.nodes[0].rpc("election.get", proposal=2)["consents"]] == ["accepted"]
         app.go("/meeting/1")
         app.says("have planned a new date")
+
+
+def test_pages_cancellation_postpones_the_election(context: Context) -> None:
+    net = cooperative(context, 2, *RULES, office=BOARD)
+    node = net.nodes[0]
+    run(net, "meeting", "call", "--as", "ana", "--title", "General meeting", "--motion", "Accounts",
+        "--elect", "Board", "--from", meetings.date_in(net, 2 * DAY_S))
+    run(net, "meeting", "approve", 1, "--as", "ben")
+    run(net, "office", "stand", "Board", "--as", "cho")
+    run(net, "delegate", "set", "cho", "--expires", "3d", "--as", "dev")
+    with App(context, net) as app:
+        app.sign_in("ana")
+        app.go("/meeting/1")
+        app.press("Cancel the meeting")
+        app.press("Postpone only the election", "#cancel form")
+        arrives(app, "items=elections")
+        visit(app, "ben", app.text("#cancel code").split("#")[1])
+        app.press("Postpone only the election", "#cancel form")
+        arrives(app, "/meeting/2")
+        visit(app, "dev", "/")
+        app.wait_text("The election keeps this date until a new notice is approved", "#meeting-1")
+        app.go("/meeting/1")
+        app.says("still needs approval", "these elections keep the old date")
+
+        visit(app, "ana", "/meeting/2")
+        app.look("meeting-approve-election", "Candidates who move to the new date", "cho", "other items are cancelled")
+        app.press("Approve the notice")
+        app.says("Notice given", "Saved")
+        app.go("/proposal/2")
+        app.says("This item was postponed")
+        app.lacks("more private election")
+        new = node.rpc("meeting.get", meeting=2)
+        assert new["items"] == [3] and int(new["starts_ms"]) - int(new["announced_ms"]) > 88 * DAY_S * 1000
+
+        visit(app, "dev", "/")
+        app.look("proxy-renewal", "Your proxy (cho) ends too early")
+        app.press("Renew the proxy")
+        app.says("Saved")
+        app.lacks("ends too early")
+        app.go("/meeting/2")
+        app.says("Your proxy: cho")
+
+
+def test_pages_unfinished_postponement(context: Context) -> None:
+    """The meeting stays under Votes, a second attempt calls no second meeting, and a candidate is asked again."""
+    net = cooperative(context, 1, *RULES, office=BOARD)
+    run(net, "meeting", "call", "--as", "ana", "--title", "General meeting", "--motion", "Accounts",
+        "--elect", "Board", "--from", meetings.date_in(net, 2 * DAY_S))
+    run(net, "office", "stand", "Board", "--as", "ana")
+    run(net, "meeting", "cancel", 1, "--as", "ben")
+    with App(context, net) as app:
+        app.sign_in("ben")
+        app.go("/")
+        app.press("Set a new date", "#meeting-1")
+        app.press("Postpone the meeting")
+        choose_date(app, 20, "#postpone")
+        run(net, "meeting", "postpone", 1, "--as", "ben", "--from", meetings.date_in(net, 9 * DAY_S))
+        app.press("Postpone the meeting", "#postpone form")
+        app.says("your latest input was not used")
+        assert len(net.nodes[0].rpc("meeting.list")["meetings"]) == 2
+        app.go("/proposal/1")
+        app.says("This item was postponed")
+        visit(app, "ana", "/meeting/2")
+        app.press("Accept the nomination", "#candidacy-4")
+        app.says("Saved")
+        assert [row["consent"] for row in net.nodes[0].rpc("election.get", proposal=4)["consents"]] == ["accepted"]
 
 
 def test_pages_request_to_cancel_is_announced_as_final(context: Context) -> None:
