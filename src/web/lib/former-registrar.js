@@ -30,11 +30,11 @@ export async function forgetListsWithoutOffice() {
 	if (holdsLinks() && !(await hasRegistrarKey().catch(() => true))) remember("invitations", null);
 }
 
-/** The same after a members-only site has refused the key in use. Other keys cannot be checked then.
+/** The same after a members-only site has refused the device's only key. Other keys could not be checked.
  * @param {Error} refusal */
 export async function forgetListsWithoutAccess(refusal) {
-	const { entry } = session;
-	if (!entry || !isRefusal(refusal, "not_a_member")) return;
-	forgetDesk(entry.account);
-	if (holdsLinks() && (await listKeys()).length === 1) remember("invitations", null);
+	const keys = isSecureContext && isRefusal(refusal, "not_a_member") ? await listKeys() : [];
+	if (keys.length !== 1) return;
+	forgetDesk(keys[0].account);
+	remember("invitations", null);
 }

@@ -19,7 +19,7 @@ import { isMailed, mailRequest } from "./addresses.js";
 import { compare, effectsOf, fingerprint, rosterChanges } from "./comparison.js";
 import { contactOf, isLanguageTitle, mistypedMail } from "./contact.js";
 import { KeptDecisions } from "./decisions.js";
-import { forgetMembers, readDirectory } from "./directory.js";
+import { forgetMembers, isUsable, readDirectory } from "./directory.js";
 import { checkbox, groups, selfQuestion } from "./groups.js";
 import { leavingColumns } from "./leaving.js";
 import { rosterNotice } from "./links.js";
@@ -248,15 +248,14 @@ async function remove(key, entries) {
 	}
 }
 
-/** The rows for the site's list. A mail that waits for its invitation's approval goes to the new address.
- * @param {Effects["invited"]} invited @param {string[]} keys of their invitations @param {Effects["updated"]} updated */
-const rowsToStore = (invited, keys, updated) => [
-	...rosterChanges({ invited, updated }, keys),
-	...updated.flatMap(({ entry, before, after }) =>
-		entry.state === "unapproved" && entry.held && isMailed(entry) && before.address !== after.address
+/** The requests that send a link to a new address, if the old address has not received that link: its mail
+ * awaited the invitation's approval, or an interrupted save has replaced the link.
+ * @param {Effects["updated"]} updated @param {Register} register */
+const redirectedMail = (updated, { stored }) =>
+	updated.flatMap(({ entry, before, after }) =>
+		isUsable(entry) && entry.held && isMailed({ contact: stored?.[entry.row] }) && before.address !== after.address
 			? [mailRequest({ ...entry, label: after.name, contact: after })]
-			: []),
-];
+			: []);
 
 /** After an interruption, the comparison finds the steps that remain.
  * @param {ListField} control @param {number} expiresMs @param {() => void} keep the list and its decisions */
@@ -269,7 +268,8 @@ async function save(control, expiresMs, keep) {
 	const { invited, updated, removed, later } = effects;
 	const keys = invited.length > 0 ? await invite(key, invitees, expiresMs).finally(forgetMembers) : [];
 	const exposed = new Set(updated.filter(({ entry, after }) => needsNewLink(entry, after.address)));
-	const rows = rowsToStore(invited, keys, updated.filter((change) => !exposed.has(change)));
+	const others = updated.filter((change) => !exposed.has(change));
+	const rows = [...new Map([...rosterChanges({ invited, updated: others }, keys), ...redirectedMail(others, control.register)])];
 	const isStored = await changeRoster(key, rows).then(() => true, () => false);
 	const outcome = await correctAddresses(key, [...exposed], control.canMail);
 	await remove(key, removed).finally(forgetMembers);

@@ -27,7 +27,7 @@ export function readAddress(control, isRequired) {
 /** @param {Entry} entry @param {Contact} contact @returns {Change} */
 export const rowOf = ({ row, index }, { name, address, language }) => [row, { name, address, language, index }];
 
-/** @param {Entry} entry */
+/** @param {Pick<Entry, "contact">} entry */
 export const isMailed = ({ contact }) => ["queued", "sent"].includes(contact?.mail ?? "");
 
 /** The row that requests a mail with the entry's current link.

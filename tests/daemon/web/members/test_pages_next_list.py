@@ -105,8 +105,8 @@ def test_next_list(context: Context) -> None:
         app.says("Withdraw this act")
 
 
-@pytest.mark.parametrize("protection", [0, 1])
-def test_pasted_address_voids_the_link(context: Context, protection: int) -> None:
+@pytest.mark.parametrize("protection, is_interrupted", [(0, False), (1, False), (1, True)])
+def test_pasted_address_voids_the_link(context: Context, protection: int, is_interrupted: bool) -> None:
     """The founder matches her own line, and a corrected address replaces the link that was mailed."""
     club = club_of(context, preset="association", params=["checkpoint.ms=50", f"members.protection={protection}"])
     listed = "No.;Name;Email\n8;Anabel Gil;\n9;Eva;wrong@example.org\n10;Fay;\n"
@@ -123,7 +123,16 @@ def test_pasted_address_voids_the_link(context: Context, protection: int) -> Non
         mailer.run("--once")
         paste_list(app, listed.replace("wrong@", "eva@"))
         app.says("old address will stop working")
+        if is_interrupted:
+            app.run("window.bcai.session.client.patienceMs = 0")
+            app.lie("tx.submit", "throw new Error('lost')")
+            app.press("Save these changes")
+            app.says("did not respond in time")
+            app.wait("the link is replaced", lambda: len(club.acts()) == 2)
+            app.driver.refresh()
+            app.says("1 entry will be changed")
         save_list(app, "Added: 0. Changed: 1.", "6 people")
+        assert len(club.acts()) == (2 if protection else 3)
         mailer.run("--once")
         links = {each.address: link for each in server.take() for link in re.findall(r"http\S+#/join/\S+", each.text)}
         assert club.refusal("members", "accept", links["wrong@example.org"], "--as", "stranger")
@@ -160,6 +169,7 @@ def test_list_with_two_registrars(context: Context) -> None:
         paste_list(app, "Eva\tnew@example.org\nGus\tgus@example.org")
         tick_missing(app, "Fay", "dev")
         run(net, "members", "leave", "--as", "dev")
+        app.press("I have checked")
         app.refuses("Save these changes", "The register has changed")
         app.says("1 person will be removed")
         app.press("Store these changes")
@@ -168,6 +178,33 @@ def test_list_with_two_registrars(context: Context) -> None:
         expect("the roster", stored_people(net.nodes[0].folder),
                [("Eva", "eva@example.org"), ("Fay", "fay@example.org")])
         expect("the links to send", app.run("return document.querySelectorAll('[href^=mailto]').length"), 1)
+
+
+def test_failures_of_the_site(context: Context) -> None:
+    """Unsaved names are no success, and delayed mail shows no operator's error. A members-only
+    site deletes the list of a registrar who has left."""
+    club = club_of(context, preset="association", params=["checkpoint.ms=50"], settings=["http.access=members"])
+    with MailServer(club.folder) as stopped:
+        mailer = Mailer(club, stopped)
+    roster = mailer.folder / "people.json"
+    roster.write_text("corrupt")
+    with App(context, club.net) as app:
+        app.allow("/people - .* 500")
+        app.sign_in("ana")
+        add_people(app, "Eva\teva@example.org")
+        app.wait_text("has not saved the names", ".notice.warn")
+        roster.unlink()
+        app.go("/people/add")
+        app.says("earlier input has been restored")
+        save_list(app, "Added: 0. Changed: 1.")
+        app.press("Email 1 invitation")
+        app.says("Emails queued: 1")
+        mailer.run("--once", expect=None)
+        app.says("has not accepted it yet")
+        app.lacks("connect")
+        club.members("leave", "--as", "ana", "--yes")
+        app.driver.refresh()
+        app.wait("the list is gone", lambda: "eva@" not in app.run("return JSON.stringify([localStorage, sessionStorage])"))
 
 
 def test_second_registrar(context: Context) -> None:
