@@ -1,4 +1,4 @@
-"""The end that is shown, proposals that undo each other, and the last registrar."""
+"""The end that is shown, hopeless votes, proposals that undo each other, and the last registrar."""
 
 import re
 import shlex
@@ -6,6 +6,7 @@ import time
 
 import pytest
 
+from lib import meetings
 from lib.club import HOUR_S, LONG_EPOCH, Club, cooperative
 from lib.context import Context
 from lib.network import wait_until
@@ -101,3 +102,32 @@ def test_the_last_registrar_must_confirm(context: Context) -> None:
     club.expect_text(("office", "resign", "registrars", "--as", "ana", "--yes"),
                      "too few registrars remain")
     assert not any(seat["account"] for seat in club.run("office", "show", "registrars")["holders"])
+
+
+def protected_club(context: Context, threshold: int) -> Club:
+    club: Club = cooperative(context, threshold, params=[
+        "members.protection=1", "register.probation_ms=30d", "constitutional.voting_ms=14d",
+        "constitutional.quorum_bp=50%", "emergency.voting_ms=14d", "emergency.council_only=0",
+        "parameter.voting_ms=14d", "halt.min_ms=365d", LONG_EPOCH])
+    return club
+
+
+def test_an_emergency_is_never_refused(context: Context) -> None:
+    club = protected_club(context, 1)
+    for name in "eva", "fay", "gus", "hal", "ivy":
+        club.members("accept", club.invite()["link"], "--as", name, "--name", name, "--yes")
+    club.net.move_on(20 * 24 * HOUR_S)
+    change = propose("parameter account.min_stake=2")
+    assert club.refusal(*change) == "bad_dates"
+    club.expect_text((*change, "--type", "emergency"), "proposal #1")
+
+
+def test_a_plan_that_has_become_hopeless_is_not_approved(context: Context) -> None:
+    club = protected_club(context, 2)
+    club.run(*propose("registrars threshold=1 ana"), "--action", "text Statutes", "--draft")
+    club.run("meeting", "call", "--as", "ana", "--title", "General meeting", "--copy", 1,
+             "--from", meetings.date_in(club.net, 45 * 24 * HOUR_S))
+    for act in range(1, 9):
+        club.invite()
+        club.members("approve", act, "--as", "ben")
+    assert club.refusal("meeting", "approve", 1, "--as", "ben") == "action_not_allowed"
