@@ -58,6 +58,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/role_values.c \
 	src/admin/methods/metric_methods.c \
 	src/admin/methods/node_methods.c \
+	src/admin/methods/old_key_values.c src/admin/methods/old_key_values.h \
 	src/admin/methods/overview_methods.c \
 	src/admin/methods/overview_text.c src/admin/methods/overview_text.h \
 	src/admin/methods/proof_methods.c \

@@ -192,6 +192,8 @@ libgovernance_a_SOURCES = \
 	src/governance/proposals/proposal.c src/governance/proposals/proposal.h \
 	src/governance/query/index.c src/governance/query/index.h \
 	src/governance/query/overview.c \
+	src/governance/query/offers.c src/governance/query/offers.h \
+	src/governance/query/old_key.c src/governance/query/old_key.h \
 	src/governance/query/voter_power.c src/governance/query/voter_power.h \
 	src/governance/records/account_record.c src/governance/records/account_record.h \
 	src/governance/records/closed_records.c \

@@ -254,6 +254,7 @@ WEB_FILES = \
 	src/web/parts/list-tally.js \
 	src/web/parts/list.js \
 	src/web/parts/marks-line.js \
+	src/web/parts/old-key.js \
 	src/web/parts/outage.js \
 	src/web/parts/page.js \
 	src/web/parts/picker.js \

@@ -17,7 +17,7 @@ import { recall } from "./lib/storage.js";
 import { loadTokenPhrases, tokenPower } from "./lib/token-power.js";
 import { saveScroll, scrollPage } from "./lib/visit.js";
 import { loadLanguage, loadPhrases } from "./lib/words.js";
-import { showAlarms } from "./parts/alarms.js";
+import { reviewOldKey, showAlarms } from "./parts/alarms.js";
 import { Ballot } from "./parts/ballot.js";
 import { notice } from "./parts/basics.js";
 import { contactLine } from "./parts/community.js";
@@ -193,6 +193,7 @@ async function load(page, restoresScroll = false) {
 	if (replaced) present(page, restoresScroll);
 	else if (!failures) news.dispatchEvent(new Event("refreshed"));
 	reviewBallots();
+	reviewOldKey();
 }
 
 /** @param {Event} [event] */

@@ -79,6 +79,18 @@ test_forecast_property_SOURCES = \
 	tests/generator/forecast/test_forecast_property.c \
 	tests/generator/forecast/votes.c
 test_forecast_property_LDADD = $(GENERATOR_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_offers_property
+TESTS += test_offers_property
+test_offers_property_SOURCES = \
+	tests/generator/authority/club.c \
+	tests/generator/authority/trace.c \
+	tests/generator/authority/world.c \
+	tests/generator/offers/history.c \
+	tests/generator/offers/offers.h \
+	tests/generator/offers/statements.c \
+	tests/generator/offers/test_offers_property.c
+test_offers_property_LDADD = $(GENERATOR_LIBS) $(CMOCKA_LIBS)
 endif
 
 EXTRA_DIST += tests/generator/README.md tests/generator/walk/test_replay.sh

@@ -82,7 +82,7 @@ bool gen_proxy_member(struct generator *gen, uint32_t *out,
 {
 	uint32_t count = 0;
 	struct proxy_member *list =
-		governance_proxy_members(gen->g, p, proxy, &count);
+		governance_proxy_mandates(gen->g, p, proxy, &count);
 
 	/* The member may have voted in person, or exceed the limit. */
 	if (count > 0)

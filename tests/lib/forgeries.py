@@ -23,7 +23,7 @@ class Verdicts(NamedTuple):
 
 
 UNSIGNED = "has not proven that the member signed it"
-NO_RECEIPT = "No receipt on this device"
+NO_RECEIPT = "cannot verify your signature"
 # Each case has a vote and a member of that name. With "hidden", the validator withholds the
 # forged signature. doc/reference/vote-verification.md has the same table.
 CASES = {

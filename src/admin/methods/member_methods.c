@@ -7,6 +7,7 @@
 #include "governance/bridge/mainchain.h"
 #include "governance/members/departure.h"
 #include "governance/members/register.h"
+#include "governance/query/old_key.h"
 #include "governance/query/voter_power.h"
 #include "ledger/ledger.h"
 
@@ -388,6 +389,8 @@ enum err rpc_MEMBER_GET_handler(struct rpc_call *call)
 			 json_count(profile->former_guardians.threshold));
 	}
 	put_member_link(o, profile);
+	if (json_get_flag(call->params, "old_key"))
+		json_put_flag(o, "has_old_key", old_key_is_watched(g, account));
 	call->result = o;
 	return ERR_OK;
 }

@@ -25,6 +25,22 @@ static json_t *member_value(const struct governance *g,
 	return o;
 }
 
+static enum signing_key key_in_request(const struct rpc_call *call,
+				       const struct proposal *p, uint32_t proxy)
+{
+	const struct public_key *former =
+		governance_voting_former_key(call_governance(call), p, proxy);
+	struct public_key key;
+
+	return former &&
+			       json_get_key(
+				       json_object_get(call->params, "account"),
+				       &key) &&
+			       public_key_equal(&key, former)
+		       ? KEY_FORMER
+		       : KEY_CURRENT;
+}
+
 enum err rpc_PROXY_LIST_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
@@ -43,8 +59,8 @@ enum err rpc_PROXY_LIST_handler(struct rpc_call *call)
 	if (e)
 		return e;
 
-	struct proxy_member *members =
-		governance_proxy_members(g, p, proxy, &count);
+	struct proxy_member *members = governance_proxy_members(
+		g, p, proxy, key_in_request(call, p, proxy), &count);
 	const uint32_t cap = proxy_ballot_limit(p);
 	json_t *list = json_array();
 

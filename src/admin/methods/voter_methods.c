@@ -3,11 +3,14 @@
 #include "admin/methods/ballot_lookup.h"
 
 #include "admin/methods/hidden_texts.h"
+#include "admin/methods/old_key_values.h"
 #include "admin/methods/power_methods.h"
 #include "admin/methods/election_methods.h"
 #include "governance/authority/review.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/delegation/ranking.h"
+#include "governance/proposals/minutes.h"
+#include "governance/query/offers.h"
 #include "governance/query/voter_power.h"
 #include "ledger/ledger.h"
 
@@ -22,6 +25,14 @@ static enum err take_account(struct rpc_call *call, uint32_t *account)
 	bool given;
 
 	return call_account(call, "account", account, &given);
+}
+
+static enum signing_key requested_key(const struct rpc_call *call)
+{
+	if (json_get_flag(call->params, "pending_key"))
+		return KEY_PENDING;
+	return json_get_flag(call->params, "former_key") ? KEY_FORMER
+							 : KEY_CURRENT;
 }
 
 static json_t *obstacle_value(struct obstacle x)
@@ -79,10 +90,7 @@ static enum err find_part(struct rpc_call *call, struct part *out,
 			call_governance(call), p, account);
 	if (proposal_is_open(p))
 		governance_key_power(call_governance(call), &out->standing, p,
-				     account,
-				     json_get_flag(call->params, "pending_key")
-					     ? KEY_PENDING
-					     : KEY_CURRENT);
+				     account, requested_key(call));
 	else if (out->has_voted)
 		out->standing.own = (struct power){
 			b->tokens, power_quadratic(b->tokens), b->reputation};
@@ -195,6 +203,24 @@ static void put_eligibility(json_t *o, const struct part *x)
 		json_put(o, "vote_kind", json_word(kind));
 	json_put_flag(o, "recent", x->standing.is_recent);
 	json_put_flag(o, "proxy_ignored", x->standing.ignores_delegation);
+	json_put_flag(o, "may_appeal",
+		      offer_result_appeal(x->g, x->account, x->p));
+}
+
+static void put_representation(json_t *o, const struct part *x)
+{
+	const struct voter_power *s = &x->standing;
+	const struct minutes *m = governance_minutes(x->g, x->p->number);
+
+	if (s->principal_count > 0)
+		put_accounts(o, "principals", x->g, s->principals,
+			     s->principal_count);
+	if (s->proxy_ballots_left > 0)
+		json_put(o, "proxy_ballots_left",
+			 json_count(s->proxy_ballots_left));
+	if (m && m->lists_proxies && !x->has_voted)
+		put_account(o, "carrier", x->g,
+			    minutes_holder_of(m, x->account));
 }
 
 static enum err find_standing(struct rpc_call *call, json_t **out,
@@ -212,8 +238,10 @@ static enum err find_standing(struct rpc_call *call, json_t **out,
 							p, account));
 	if (!e)
 		e = call_put_candidacy(call, *out, p, account);
-	if (!e && json_get_flag(call->params, "eligibility"))
+	if (!e && json_get_flag(call->params, "eligibility")) {
 		put_eligibility(*out, &part);
+		put_representation(*out, &part);
+	}
 	if (e) {
 		json_decref(*out);
 		*out = json_null();
@@ -311,9 +339,16 @@ enum err rpc_VOTER_AGENDA_handler(struct rpc_call *call)
 	    !json_object_get(call->params, "cursor"))
 		put_recent_ballots(call, account);
 	if (json_is_null(named))
-		return list_open(call, list, account);
-	json_push(list, named);
-	return ERR_OK;
+		e = list_open(call, list, account);
+	else
+		json_push(list, named);
+	if (!e && json_get_flag(call->params, "old_key_acts") &&
+	    !json_object_get(call->params, "cursor"))
+		e = call_put_old_key_acts(call, account,
+					  requested_key(call) == KEY_PENDING
+						  ? KEY_PENDING
+						  : KEY_CURRENT);
+	return e;
 }
 
 /* --- voter.power --- */

@@ -161,8 +161,12 @@ RPC_METHOD(VOTER_BALLOTS, "voter.ballots", RPC_READ, RPC_PUBLIC,
 
 #define ELIGIBILITY_PARAMS                                                     \
 	{"eligibility", RPC_BOOL, false,                                       \
-	 "Include `vote_kind`, `recent` and `proxy_ignored` (default: "        \
-	 "false)"},                                                            \
+	 "Include `vote_kind`, `recent`, `proxy_ignored`, `may_appeal`, "      \
+	 "`principals`, `proxy_ballots_left` and `carrier` (default: false)"}, \
+		{"former_key", RPC_BOOL, false,                                \
+		 "Report the votes for their `voting_key`, instead of the "    \
+		 "account's "                                                  \
+		 "current key (default: false)"},                              \
 	{                                                                      \
 		"pending_key", RPC_BOOL, false,                                \
 			"Report the votes for a pending key of the account, "  \
@@ -263,6 +267,8 @@ static const struct rpc_param AGENDA_PARAMS[] = {
 	ELIGIBILITY_PARAMS,
 	{"recent_ballots", RPC_BOOL, false,
 	 "Include `recent_ballots` in the first page (default: false)"},
+	{"old_key_acts", RPC_BOOL, false,
+	 "Include `old_key_acts` in the first page (default: false)"},
 	PARAMS_END};
 
 static const struct rpc_field VOTER_AGENDA_RESULT[] = {
@@ -271,6 +277,32 @@ static const struct rpc_field VOTER_AGENDA_RESULT[] = {
 	{"recent_ballots[]", "proposal or absent", UNIT_NONE,
 	 "Up to 64 votes of the last 14 days in which the account's vote is "
 	 "recent (authority.md 2.11); absent if there are none"},
+	{"old_key_acts[]", "object or absent", UNIT_NONE,
+	 "Up to 64 acts of a key that is being recovered (with `pending_key`) "
+	 "or was recently replaced; absent if there are none",
+	 CSV_OMITTED},
+	{"old_key_acts[].kind", "string or absent", UNIT_NONE,
+	 "ballot, proxy_ballot, proposal, appeal (against its replacement), "
+	 "delegation or register_act",
+	 CSV_OMITTED},
+	{"old_key_acts[].number", "number or absent", UNIT_ID,
+	 "Number of the proposal or register act, or serial number of the "
+	 "delegation",
+	 CSV_OMITTED},
+	{"old_key_acts[].proposal", "proposal or null or absent", UNIT_NONE,
+	 "The proposal; null for a delegation or register act", CSV_OMITTED},
+	{"old_key_acts[].account", "hash or null or absent", UNIT_ACCOUNT,
+	 "The represented member or the delegate; otherwise null", CSV_OMITTED},
+	{"old_key_acts[].name", "string or null or absent", UNIT_TEXT,
+	 "Member name of the account; null if it has none", CSV_OMITTED},
+	{"old_key_acts[].height", "decimal or null or absent", UNIT_HEIGHT,
+	 "Height of the block that contains the ballot; otherwise null",
+	 CSV_OMITTED},
+	{"old_key_acts[].remedy", "string or absent", UNIT_NONE,
+	 "Step that the ledger admits from the new key (vote, cancel, "
+	 "undelegate, retract, appeal_act or appeal_result), or else "
+	 "use_old_key, ask_members, wait (for the recovery) or none",
+	 CSV_OMITTED},
 	{"cursor", "string or null", UNIT_NONE,
 	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,

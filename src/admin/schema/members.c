@@ -60,6 +60,8 @@ static const struct rpc_param MEMBER_PARAMS[] = {
 	{"pending_key", RPC_HASH, false,
 	 "New key of an approved replacement that has not taken effect "
 	 "(members.md 6.9); give this instead of `account` and `name`"},
+	{"old_key", RPC_BOOL, false,
+	 "Include `has_old_key`, which has no proof (default: false)"},
 	PARAMS_END};
 
 static const struct rpc_field MEMBER_GET_RESULT[] = {
@@ -99,6 +101,10 @@ static const struct rpc_field MEMBER_GET_RESULT[] = {
 	{"key_wait_end_ms", "time or absent", UNIT_TIME,
 	 "Expected time from which the delegations of a recovered key count in "
 	 "all votes; absent unless it is ahead and `probation` was requested"},
+	{"has_old_key", "boolean or absent", UNIT_NONE,
+	 "True if `old_key` is requested, and `old_key_acts` of voter.agenda "
+	 "can have rows; otherwise absent",
+	 CSV_OMITTED},
 	FIELD_PROOF,
 	FIELDS_END};
 

@@ -800,7 +800,7 @@ static const struct rpc_field STANDING[] = {
 	{"", "proposal", UNIT_NONE, ""},
 	{"may_vote", "boolean", UNIT_NONE,
 	 "Whether a ballot from the account would be accepted now, signed with "
-	 "its current key"},
+	 "its current key unless the request selects another"},
 	{"voting_key", "hash or absent", UNIT_KEY,
 	 "Former key that casts the account's ballot in this vote on the "
 	 "register (members.md 5.4)"},
@@ -864,8 +864,8 @@ static const struct rpc_field STANDING[] = {
 	 "Member names of `chain`; null for an account without a name",
 	 CSV_OMITTED},
 	{"lent[].stranded", "boolean or absent", UNIT_NONE,
-	 "True if no delegate in the chain has voted or can vote; otherwise "
-	 "absent",
+	 "True if no delegate in the chain has cast this voting power or can "
+	 "cast it; otherwise absent",
 	 CSV_OMITTED},
 	{"represented", "boolean or absent", UNIT_NONE,
 	 "True if delegates have cast all of the account's voting power in "
@@ -888,6 +888,29 @@ static const struct rpc_field STANDING[] = {
 	 "does not count because a recently recovered key made it; otherwise "
 	 "absent",
 	 CSV_OMITTED},
+	{"may_appeal", "boolean or absent", UNIT_NONE,
+	 "True if `eligibility` is requested, and the account can appeal "
+	 "against the waiting result; otherwise absent",
+	 CSV_OMITTED},
+	{"principals[]", "hash or absent", UNIT_ACCOUNT,
+	 "With `eligibility` and one vote per member, the members whose votes "
+	 "make up `borrowed`; absent if there are none or more than 64, or if "
+	 "the cap reduces their votes",
+	 CSV_OMITTED},
+	{"principals_names[]", "string or null or absent", UNIT_TEXT,
+	 "Member names of `principals`; null for an account without a name",
+	 CSV_OMITTED},
+	{"proxy_ballots_left", "number or absent", UNIT_COUNT,
+	 "With `eligibility`, the number of missing ballots in a secret vote "
+	 "that the account can cast as a proxy; absent if it is 0",
+	 CSV_OMITTED},
+	{"carrier", "hash or null or absent", UNIT_ACCOUNT,
+	 "With `eligibility`, the delegate that cast the account's vote, or "
+	 "null; absent unless voting has ended, the account has no ballot, and "
+	 "the proxies were recorded",
+	 CSV_OMITTED},
+	{"carrier_name", "string or null or absent", UNIT_TEXT,
+	 "Member name of `carrier`; null if there is none", CSV_OMITTED},
 	FIELDS_END};
 
 static const struct rpc_field LOAN[] = {

@@ -25,7 +25,9 @@ static const struct rpc_field PROXY_LIST_RESULT[] = {
 	 "Signer of the member's ballot: proxy or member; null if it has no "
 	 "ballot"},
 	{"members[].can_cast", "boolean", UNIT_NONE,
-	 "Whether the proxy can cast or replace this ballot, within the cap"},
+	 "Whether the proxy can cast or replace this ballot, within the cap. "
+	 "It signs with `account` if that is the vote's `voting_key`, and "
+	 "otherwise with its current key"},
 	{"cursor", "decimal or null", UNIT_ID,
 	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};

@@ -139,7 +139,8 @@ static const char *obstacle_of(const json_t *row)
 	const char *signer = json_get_text(row, "cast_by");
 
 	if (!*signer)
-		return "it would exceed the limit for one proxy";
+		return "the limit for one proxy is reached, or your key cannot "
+		       "vote on this proposal";
 	return strcmp(signer, "member") == 0 ? "the member has voted in person"
 					     : "it cannot be replaced again";
 }

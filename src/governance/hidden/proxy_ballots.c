@@ -1,7 +1,6 @@
 #include "governance/hidden/proxy_ballots.h"
 
 #include "base/arena.h"
-#include "governance/authority/eligibility.h"
 #include "governance/hidden/internal.h"
 
 #include <stdlib.h>
@@ -92,9 +91,9 @@ static uint32_t count_cast(const struct proxy_member *list, uint32_t count,
 	return cast;
 }
 
-struct proxy_member *governance_proxy_members(const struct governance *g,
-					      const struct proposal *p,
-					      uint32_t proxy, uint32_t *count)
+struct proxy_member *governance_proxy_mandates(const struct governance *g,
+					       const struct proposal *p,
+					       uint32_t proxy, uint32_t *count)
 {
 	struct power power;
 
@@ -112,6 +111,22 @@ struct proxy_member *governance_proxy_members(const struct governance *g,
 	for (uint32_t i = 0; list && i < *count; i++)
 		if (list[i].signer == NO_ACCOUNT)
 			list[i].can_cast = cast++ < proxy_ballot_limit(p);
+	return list;
+}
+
+struct proxy_member *
+governance_proxy_members(const struct governance *g, const struct proposal *p,
+			 uint32_t proxy, enum signing_key key, uint32_t *count)
+{
+	struct proxy_member *list =
+		governance_proxy_mandates(g, p, proxy, count);
+
+	/* pending_key_check refuses the ballots of other members. */
+	if (list &&
+	    (key == KEY_PENDING ||
+	     eligibility_of(g, p, proxy, key).verdict != VOTER_ADMITTED))
+		for (uint32_t i = 0; i < *count; i++)
+			list[i].can_cast = false;
 	return list;
 }
 

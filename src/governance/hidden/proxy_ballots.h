@@ -3,7 +3,7 @@
 #ifndef BCAI_GOVERNANCE_HIDDEN_PROXY_BALLOTS_H
 #define BCAI_GOVERNANCE_HIDDEN_PROXY_BALLOTS_H
 
-#include "governance/governance.h"
+#include "governance/authority/eligibility.h"
 
 #define PROXY_NO_LIMIT UINT32_MAX
 
@@ -24,9 +24,14 @@ struct proxy_member {
 /* List the members that `proxy` represents in a secret vote during voting, in
  * ascending order. The limit goes to the first members without a ballot. The
  * caller frees the list. */
-struct proxy_member *governance_proxy_members(const struct governance *g,
-					      const struct proposal *p,
-					      uint32_t proxy, uint32_t *count);
+struct proxy_member *governance_proxy_mandates(const struct governance *g,
+					       const struct proposal *p,
+					       uint32_t proxy, uint32_t *count);
+/* The same, but `can_cast` also requires that this key of the proxy may vote.
+ */
+struct proxy_member *
+governance_proxy_members(const struct governance *g, const struct proposal *p,
+			 uint32_t proxy, enum signing_key key, uint32_t *count);
 
 /* Check that the signer may cast the ballot of another member. */
 MUST_USE enum err proxy_check_ballot(const struct governance *g,

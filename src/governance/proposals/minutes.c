@@ -55,7 +55,7 @@ static void list_principals(struct minutes *m, const struct carry *c,
 
 		cursor[hops] = all->pool[edge].next_in;
 		if (!edge_is_seen(&all->pool[edge], &graph->at) ||
-		    voters_has(&c->voters, from) ||
+		    from == holder || voters_has(&c->voters, from) ||
 		    edges_effective(all, from, graph->type, &graph->at) != edge)
 			continue;
 		if (accounts_power_at(graph->accounts, from, &graph->at,
@@ -87,6 +87,26 @@ static void list_proxies(struct minutes *m, const struct governance *g,
 			list_principals(m, &e->carry, &graph,
 					e->carry.list[i].account, count);
 	qsort(m->proxies, m->proxy_count, sizeof(m->proxies[0]), by_principal);
+}
+
+struct minutes *minutes_of_holder(const struct entry *e,
+				  const struct carry_graph *graph,
+				  uint32_t holder, uint32_t count)
+{
+	struct minutes *m = minutes_new(0, count);
+
+	list_principals(m, &e->carry, graph, holder, count);
+	qsort(m->proxies, m->proxy_count, sizeof(m->proxies[0]), by_principal);
+	return m;
+}
+
+uint32_t minutes_holder_of(const struct minutes *m, uint32_t principal)
+{
+	const struct proxy wanted = {.principal = principal};
+	const struct proxy *found = bsearch(&wanted, m->proxies, m->proxy_count,
+					    sizeof(wanted), by_principal);
+
+	return found ? found->holder : NO_ACCOUNT;
 }
 
 /* The proxies of a secret vote are the signers of its ballots. */

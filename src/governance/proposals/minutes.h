@@ -29,6 +29,9 @@ struct minutes {
 const struct minutes *governance_minutes(const struct governance *g,
 					 uint32_t number);
 
+/* The account that cast the principal's vote, or NO_ACCOUNT. */
+uint32_t minutes_holder_of(const struct minutes *m, uint32_t principal);
+
 void minutes_record_write(struct writer *w, const struct minutes *m);
 /* Returns NULL if the record is invalid or has an index of `accounts` or more.
  * The caller frees the result. */
@@ -36,12 +39,18 @@ struct minutes *minutes_record_read(struct bytes value, uint32_t accounts);
 
 /* ---- For the governance module ---- */
 
+struct carry_graph;
 struct entry;
 
 /* The votes that proxies carry in an open vote without a ballot of their own.
  * The caller frees the result. */
 struct minutes *minutes_of_carried(const struct governance *g,
 				   const struct entry *e);
+/* The same for up to `count` votes that one account carries, or would carry by
+ * voting now. */
+struct minutes *minutes_of_holder(const struct entry *e,
+				  const struct carry_graph *graph,
+				  uint32_t holder, uint32_t count);
 /* Call when voting ends, before its snapshot is released. */
 void minutes_note_proxies(struct governance *g, struct entry *e);
 /* Call when the proposal has reached a final state. */

@@ -4,6 +4,7 @@
 #include "governance/hidden/internal.h"
 #include "governance/hidden/proxy_ballots.h"
 #include "governance/members/members.h"
+#include "governance/proposals/minutes.h"
 #include "governance/voting/cast.h"
 
 #include <stdlib.h>
@@ -167,20 +168,25 @@ bool governance_awaits_power(const struct governance *g,
 	       !holder_power_in(holder, p->snapshot_epoch, &unused);
 }
 
+/* With its current key, with a former key, or after accepting a link. */
+static bool has_access(const struct governance *g, const struct proposal *p,
+		       uint32_t account)
+{
+	const struct eligibility e = eligibility_of(g, p, account, KEY_CURRENT);
+
+	return e.counts &&
+	       (e.verdict == VOTER_ADMITTED || e.verdict == VOTER_MUST_ACCEPT ||
+		e.former_key ||
+		(e.verdict == VOTER_NEEDS_LINK && proposal_is_list_vote(p) &&
+		 governance_member_state(g, account) == MEMBER_EXPIRED));
+}
+
 bool governance_can_still_vote(const struct governance *g,
 			       const struct proposal *p, uint32_t account)
 {
-	if (governance_awaits_power(g, p, account))
-		return true;
-
-	const struct eligibility e = eligibility_of(g, p, account, KEY_CURRENT);
-
-	if (!e.counts || governance_ballot_of(g, p->number, account, NULL))
-		return false;
-	return e.verdict == VOTER_ADMITTED || e.verdict == VOTER_MUST_ACCEPT ||
-	       e.former_key ||
-	       (e.verdict == VOTER_NEEDS_LINK && proposal_is_list_vote(p) &&
-		governance_member_state(g, account) == MEMBER_EXPIRED);
+	return governance_awaits_power(g, p, account) ||
+	       (!governance_ballot_of(g, p->number, account, NULL) &&
+		has_access(g, p, account));
 }
 
 /* ---- Lent and borrowed ---- */
@@ -236,9 +242,25 @@ static bool is_in_chain(const struct loan *loan, uint32_t account)
 	return false;
 }
 
+static bool proxy_can_cast(const struct governance *g, const struct proposal *p,
+			   uint32_t proxy, uint32_t member)
+{
+	uint32_t count = 0;
+	struct proxy_member *list =
+		governance_proxy_mandates(g, p, proxy, &count);
+	bool can_cast = false;
+
+	for (uint32_t i = 0; i < count; i++)
+		can_cast |= list[i].account == member && list[i].can_cast;
+	free(list);
+	return can_cast && has_access(g, p, proxy);
+}
+
 static bool is_stranded(const struct governance *g, const struct proposal *p,
 			const struct loan *loan, uint32_t principal)
 {
+	if (p->state == STATE_VOTING && p->privacy == PRIVACY_SECRET)
+		return !proxy_can_cast(g, p, loan->delegate, principal);
 	for (uint32_t i = 0; i < loan->chain_length; i++) {
 		const uint32_t at = loan->chain[i];
 
@@ -317,18 +339,49 @@ static void find_borrowed(struct voter_power *s, const struct entry *e,
 
 /* The members for whom a proxy has cast a ballot, or can cast one. */
 static void find_represented(struct voter_power *s, const struct governance *g,
-			     const struct proposal *p, uint32_t proxy)
+			     const struct proposal *p, uint32_t proxy,
+			     enum signing_key key)
 {
 	uint32_t count = 0;
 	struct proxy_member *list =
-		governance_proxy_members(g, p, proxy, &count);
+		governance_proxy_members(g, p, proxy, key, &count);
 
 	s->borrowed = (struct power){0};
-	for (uint32_t i = 0; i < count; i++)
-		if (list[i].can_cast || list[i].signer == proxy)
-			power_add(&s->borrowed, &s->own);
+	for (uint32_t i = 0; i < count; i++) {
+		if (!list[i].can_cast && list[i].signer != proxy)
+			continue;
+		power_add(&s->borrowed, &s->own);
+		s->proxy_ballots_left += list[i].signer == NO_ACCOUNT;
+		if (s->principal_count < VOTER_PRINCIPALS_MAX)
+			s->principals[s->principal_count++] = list[i].account;
+	}
+	if (s->borrowed.tokens > s->principal_count)
+		s->principal_count = 0;
 	s->knows_borrowed = true;
 	free(list);
+}
+
+static void find_principals(struct voter_power *s, const struct governance *g,
+			    const struct entry *e,
+			    const struct carry_graph *graph, uint32_t account)
+{
+	const uint64_t count = s->borrowed.tokens;
+	struct power counted;
+
+	if (count == 0 || count > VOTER_PRINCIPALS_MAX ||
+	    !governance_counts_heads(g) ||
+	    governance_received_count(g, account) > VOTER_POWER_SCAN_MAX)
+		return;
+	tally_counted(&counted, &e->p.rules, &s->total, &s->borrowed);
+	if (counted.tokens < count)
+		return;
+
+	struct minutes *m =
+		minutes_of_holder(e, graph, account, (uint32_t)count);
+
+	for (uint32_t i = 0; i < m->proxy_count; i++)
+		s->principals[s->principal_count++] = m->proxies[i].principal;
+	free(m);
 }
 
 bool governance_would_be_eligible(const struct governance *g,
@@ -403,6 +456,9 @@ void governance_key_power(const struct governance *g, struct voter_power *out,
 	cast_graph(&graph, g, p);
 	if (!is_voting) {
 		graph.at = eligibility_snapshot(g, p);
+		/* An item can wait for its chair beyond its planned start. */
+		if (graph.at.time_ms < g->advance.time_ms)
+			graph.at.time_ms = g->advance.time_ms;
 		if (p->privacy == PRIVACY_SECRET)
 			graph.depth = 1;
 		out->total = governance_total(g)->power;
@@ -431,7 +487,9 @@ void governance_key_power(const struct governance *g, struct voter_power *out,
 		find_borrowed(out, e, &graph, account);
 	}
 	if (is_voting && p->privacy == PRIVACY_SECRET)
-		find_represented(out, g, p, account);
+		find_represented(out, g, p, account, key);
+	else
+		find_principals(out, g, e, &graph, account);
 }
 
 uint64_t governance_lent_stake(const struct governance *g, uint32_t account,

@@ -86,11 +86,12 @@ struct loan {
 	/* The delegates in order, up to the carrier or the depth limit. */
 	uint32_t chain[LIMIT_DELEGATION_DEPTH];
 	uint32_t chain_length;
-	bool is_stranded; /* none of them has voted or can vote */
+	bool is_stranded; /* none of them has cast it, or can cast it */
 };
 
 /* Maximum number of delegations examined for an account that has not voted. */
 #define VOTER_POWER_SCAN_MAX 4096u
+#define VOTER_PRINCIPALS_MAX 64u
 
 struct voter_power {
 	struct obstacle obstacle;
@@ -106,6 +107,12 @@ struct voter_power {
 	struct power borrowed;
 	bool knows_borrowed; /* false: more than VOTER_POWER_SCAN_MAX lead to it
 			      */
+	/* The members whose votes make up `borrowed`. Empty without one vote
+	 * per member, if they are too many, or if the cap reduces them. */
+	uint32_t principals[VOTER_PRINCIPALS_MAX];
+	uint32_t principal_count;
+	/* In a secret vote: the missing ballots that it can cast as a proxy. */
+	uint32_t proxy_ballots_left;
 };
 
 /* The proposal must be submitted or in voting. */

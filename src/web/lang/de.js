@@ -151,6 +151,7 @@ const phrases = {
 	"ballot.choose": "Wählen Sie zuerst Dafür, Dagegen oder Enthaltung.",
 	"ballot.next": "Nächster Punkt",
 	"ballot.none": "Sie haben nicht selbst abgestimmt. Diese Seite zeigt nicht, ob jemand für Sie abgestimmt hat.",
+	"ballot.nobody": "Sie haben nicht abgestimmt, und niemand hat für Sie abgestimmt.",
 	"ballot.own": "Ihr Stimmgewicht: {amount}.",
 	"ballot.public": "Die Stimmen sind öffentlich: Alle können sehen, wie Sie gestimmt haben.",
 	"ballot.soon": "Sobald die Abstimmung beginnt, stimmen Sie hier ab.",
@@ -162,7 +163,8 @@ const phrases = {
 	"ballot.yours": "Ihre Stimme:",
 	"ballot.choiceEncrypted": "(Auswahl verschlüsselt)",
 	"ballot.byProxy": "In Vertretung abgegeben von {name}.",
-	"ballot.elsewhere": "Keine Quittung auf diesem Gerät. Nicht Ihre Stimme? Informieren Sie Ihre Organisation.",
+	"ballot.elsewhere": "Dieses Gerät kann Ihre Signatur nicht prüfen. Nicht Ihre Stimme? Informieren Sie Ihre Organisation.",
+	"ballot.otherKey": "Mit einer anderen Anmeldung Ihres Kontos abgegeben. Nicht Ihre Stimme? Informieren Sie Ihre Organisation.",
 	"ballot.replaced": "Ihre Stimme wurde inzwischen in einem anderen Tab oder auf einem anderen Gerät geändert.",
 	"ballot.keepReason": "Begründung beibehalten oder ändern",
 
@@ -471,7 +473,9 @@ const phrases = {
 	"lent.upcoming": "{name} kann für Sie abstimmen, sobald die Abstimmung beginnt.",
 	"lent.marked": "Ihre Vertretung {name} hat für Sie gewählt.",
 	"lent.chain": "Ihre Stimme wird in dieser Reihenfolge weitergegeben: {names}.",
-	"lent.stranded": "Ihre Vertretung {name} kann hier nicht abstimmen. Stimmen Sie selbst ab.",
+	"lent.stranded": "Ihre Vertretung {name} kann hier nicht für Sie abstimmen. Stimmen Sie selbst ab.",
+	"lent.missing": "Sie müssen noch für {count} Mitglied abstimmen, das Sie vertreten.|Sie müssen noch für {count} Mitglieder abstimmen, die Sie vertreten.",
+	"delegate.openVotes": "Eine neue oder beendete Vollmacht wirkt nicht auf laufende Abstimmungen. Hier können Sie selbst abstimmen:",
 
 	"lost.title": "Zugang verloren",
 	"lost.code": "Code des neuen Schlüssels",

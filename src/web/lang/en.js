@@ -150,6 +150,7 @@ const phrases = {
 	"ballot.choose": "Choose for, against or abstain first.",
 	"ballot.next": "Next item",
 	"ballot.none": "You did not vote yourself. This page does not show whether a delegate voted for you.",
+	"ballot.nobody": "You did not vote, and nobody voted for you.",
 	"ballot.own": "You vote with {amount}.",
 	"ballot.public": "Ballots are public: anybody can see how you voted.",
 	"ballot.soon": "You can vote here once voting opens.",
@@ -161,7 +162,8 @@ const phrases = {
 	"ballot.yours": "You voted",
 	"ballot.choiceEncrypted": "(choice encrypted)",
 	"ballot.byProxy": "Cast by the proxy {name}.",
-	"ballot.elsewhere": "No receipt on this device. Not your vote? Inform your organisation.",
+	"ballot.elsewhere": "This device cannot verify your signature. Not your vote? Inform your organisation.",
+	"ballot.otherKey": "Cast with another sign-in of your account. Not your vote? Inform your organisation.",
 	"ballot.replaced": "Your vote has since been changed in another tab or on another device.",
 	"ballot.keepReason": "Keep or edit your reason",
 
@@ -470,7 +472,9 @@ const phrases = {
 	"lent.upcoming": "Your delegate {name} can vote for you when voting opens.",
 	"lent.marked": "{name} has voted on your behalf.",
 	"lent.chain": "Your vote is passed on in this order: {names}.",
-	"lent.stranded": "Your delegate {name} cannot take part in this vote. Vote yourself.",
+	"lent.stranded": "Your delegate {name} cannot vote for you here. Vote yourself.",
+	"lent.missing": "You have yet to vote for {count} member whom you represent.|You have yet to vote for {count} members whom you represent.",
+	"delegate.openVotes": "Naming or ending a proxy does not affect votes that are already open. You can vote yourself on:",
 
 	"lost.title": "Lost access",
 	"lost.code": "Code of the new key",

@@ -151,6 +151,7 @@ const phrases = {
 	"ballot.choose": "Elija primero a favor, en contra o abstención.",
 	"ballot.next": "Siguiente punto",
 	"ballot.none": "No votó personalmente. Esta página no muestra si alguien votó en su nombre.",
+	"ballot.nobody": "No votó, y nadie votó en su nombre.",
 	"ballot.own": "Vota con {amount}.",
 	"ballot.public": "Los votos son públicos: cualquiera puede ver qué votó.",
 	"ballot.soon": "Podrá votar aquí cuando se abra la votación.",
@@ -162,7 +163,8 @@ const phrases = {
 	"ballot.yours": "Su voto:",
 	"ballot.choiceEncrypted": "(elección cifrada)",
 	"ballot.byProxy": "Emitido por su representante {name}.",
-	"ballot.elsewhere": "Sin recibo en este dispositivo. ¿No es su voto? Informe a su organización.",
+	"ballot.elsewhere": "Este dispositivo no puede verificar su firma. ¿No es su voto? Informe a su organización.",
+	"ballot.otherKey": "Emitido con otro acceso de su cuenta. ¿No es su voto? Informe a su organización.",
 	"ballot.replaced": "Su voto se ha cambiado después en otra pestaña o en otro dispositivo.",
 	"ballot.keepReason": "Mantener o editar su motivo",
 
@@ -471,7 +473,9 @@ const phrases = {
 	"lent.upcoming": "{name} podrá votar por usted cuando se abra la votación.",
 	"lent.marked": "{name} ha rellenado una papeleta en su nombre.",
 	"lent.chain": "Su voto se transmite en este orden: {names}.",
-	"lent.stranded": "Su delegado {name} no puede participar en esta votación. Vote personalmente.",
+	"lent.stranded": "Su delegado {name} no puede votar por usted aquí. Vote personalmente.",
+	"lent.missing": "Aún debe votar por {count} miembro al que representa.|Aún debe votar por {count} miembros a los que representa.",
+	"delegate.openVotes": "Nombrar o revocar a un representante no afecta a las votaciones ya abiertas. Puede votar personalmente en:",
 
 	"lost.title": "Acceso perdido",
 	"lost.code": "Código de la clave nueva",

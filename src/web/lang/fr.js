@@ -151,6 +151,7 @@ const phrases = {
 	"ballot.choose": "Choisissez d’abord pour, contre ou abstention.",
 	"ballot.next": "Point suivant",
 	"ballot.none": "Vous n’avez pas voté vous-même. Cette page n’indique pas si quelqu’un a voté en votre nom.",
+	"ballot.nobody": "Vous n’avez pas voté, et personne n’a voté en votre nom.",
 	"ballot.own": "Vous votez avec {amount}.",
 	"ballot.public": "Les votes sont publics : tout le monde peut voir le vôtre.",
 	"ballot.soon": "Vous pourrez voter ici dès l’ouverture du scrutin.",
@@ -162,7 +163,8 @@ const phrases = {
 	"ballot.yours": "Votre vote :",
 	"ballot.choiceEncrypted": "(choix chiffré)",
 	"ballot.byProxy": "Déposé par procuration par {name}.",
-	"ballot.elsewhere": "Aucun reçu sur cet appareil. Si ce vote n’est pas le vôtre, informez votre organisation.",
+	"ballot.elsewhere": "Cet appareil ne peut pas vérifier votre signature. Si ce vote n’est pas le vôtre, informez votre organisation.",
+	"ballot.otherKey": "Déposé avec un autre accès de votre compte. Si ce vote n’est pas le vôtre, informez votre organisation.",
 	"ballot.replaced": "Votre vote a depuis été modifié dans un autre onglet ou sur un autre appareil.",
 	"ballot.keepReason": "Conserver ou modifier votre motif",
 
@@ -471,7 +473,9 @@ const phrases = {
 	"lent.upcoming": "{name} pourra voter pour vous dès l’ouverture du vote.",
 	"lent.marked": "{name} a rempli un bulletin en votre nom.",
 	"lent.chain": "Votre voix est transmise dans cet ordre : {names}.",
-	"lent.stranded": "Votre délégué {name} ne peut pas participer à ce vote. Votez vous-même.",
+	"lent.stranded": "Votre délégué {name} ne peut pas voter pour vous ici. Votez vous-même.",
+	"lent.missing": "Il vous reste à voter pour {count} membre que vous représentez.|Il vous reste à voter pour {count} membres que vous représentez.",
+	"delegate.openVotes": "Donner ou révoquer une procuration est sans effet sur les votes déjà ouverts. Vous pouvez voter vous-même sur :",
 
 	"lost.title": "Accès perdu",
 	"lost.code": "Code de la nouvelle clé",

@@ -1,13 +1,10 @@
-// The member's status in votes, for the key in use. The node reports it for the
-// account's current key, but in a vote on the register a replaced key may cast
-// the ballot instead: SPEC members 5.4.
+// The member's status in votes, for the key in use. That can be a pending key, or a
+// replaced key that casts the ballot in a vote on the register: SPEC members 5.4, 6.9.
 import { followDelegates } from "./live.js";
 import { ask, askRows, session } from "./session.js";
 import { tokenPower } from "./token-power.js";
 
 /** @import { Standing } from "./answers.js" */
-
-const BALLOT_CHANGES_MAX = 16;
 
 /** The account for which the key in use may be able to vote. */
 export const voter = () =>
@@ -27,21 +24,9 @@ function withProxyAsDelegate(vote) {
 function forKeyInUse(reported) {
 	if (reported.state === "voting") followDelegates(reported.lent.flatMap(({ to, chain }) => chain ?? to));
 	const vote = withProxyAsDelegate(reported);
-	const { entry, replaced } = session;
-	const { obstacle, ballot, state } = vote;
-	if (obstacle?.why !== "new_key" || !vote.voting_key)
-		return replaced ? undefined : vote;
-	if (!replaced)
-		return { ...vote, obstacle: { ...obstacle, why: "recovered_key" } };
-	if (vote.voting_key !== entry?.account)
-		return undefined;
-	const changes_left = BALLOT_CHANGES_MAX - (ballot?.changes ?? 0);
-	return {
-		...vote,
-		obstacle: null,
-		may_vote: state === "voting" && changes_left > 0,
-		ballot: ballot && { ...ballot, changes_left },
-	};
+	const { obstacle, voting_key } = vote;
+	if (session.replaced) return voting_key === session.entry?.account ? vote : undefined;
+	return obstacle?.why === "new_key" && voting_key ? { ...vote, obstacle: { ...obstacle, why: "recovered_key" } } : vote;
 }
 
 /** @param {string} account */
@@ -49,6 +34,7 @@ const agendaParams = (account) => ({
 	account,
 	eligibility: true,
 	pending_key: account === session.pending?.account || undefined,
+	former_key: account === session.replaced?.account || undefined,
 });
 
 /** The open and upcoming votes, with an account's status in each.
@@ -74,4 +60,4 @@ export async function standingIn(proposal) {
 }
 
 /** @param {Standing} vote */
-export const waitsForMe = (vote) => vote.may_vote && !vote.ballot;
+export const waitsForMe = (vote) => (vote.may_vote && !vote.ballot) || Boolean(vote.proxy_ballots_left);

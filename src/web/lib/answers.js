@@ -67,7 +67,11 @@
  *	represented?: boolean, isPowerUnknown?: boolean, consents?: {option: number, consent: string}[],
  *	lent: {to: string, to_name: Maybe, stake: string, carrier: Maybe,
  *	chain?: string[], chain_names?: Maybe[], stranded?: boolean,
- *	carrier_name: Maybe, choice: Maybe}[], proxy_ignored?: boolean}} Standing */
+ *	carrier_name: Maybe, choice: Maybe}[], proxy_ignored?: boolean, may_appeal?: boolean,
+ *	principals?: string[], principals_names?: Maybe[], proxy_ballots_left?: number,
+ *	carrier?: Maybe, carrier_name?: Maybe}} Standing */
+/** @typedef {{kind: "ballot" | "proxy_ballot" | "proposal" | "appeal" | "delegation" | "register_act",
+ *	number: number, proposal: Row | null, account: Maybe, name: Maybe, height: Maybe, remedy: string}} OldKeyAct */
 /** @typedef {{serial: number, kind: string, principal: string,
  *	principal_name: Maybe, target: Maybe, target_name: Maybe, types: string[],
  *	amount: Maybe, expires_ms: Maybe, expired: boolean, from_height: string}} Delegation */
@@ -141,7 +145,7 @@
  * "member.get": Member & {former_key: boolean, registrar: boolean,
  *	guardians: Who[], guardians_threshold: number,
  *	ended_roles?: (Who & {role: string})[],
- *	guardians_from_ms?: string, acts: Act[]},
+ *	guardians_from_ms?: string, has_old_key?: boolean, acts: Act[]},
  * "member.list": Paged & {members: Member[]},
  * "exposure.get": {needs_upgrade: boolean, needs_protection: boolean,
  *	remedy: {type: string, action: Action, proposal: number | null} | null,
@@ -168,10 +172,10 @@
  * "proxy.list": Paged & {members: (Who & {index: number, cast_by: Maybe, can_cast: boolean})[]},
  * "vote.get": Ballot & {tx: Maybe, name: Maybe},
  * "vote.list": Paged & {votes: (Who & Ballot)[]},
- * "voter.agenda": Paged & {votes: Standing[]},
+ * "voter.agenda": Paged & {votes: Standing[], old_key_acts?: OldKeyAct[]},
  * "voter.ballots": Paged & {ballots: (Ballot & {proposal: number,
  *	title: string, state: string, election?: Summary})[]},
- * "voter.get": {participation: Participation, stake_mature: string, scale?: number,
+ * "voter.get": {nonce: string, nonces_used: string, participation: Participation, stake_mature: string, scale?: number,
  *	eth_address: Maybe, wallet_recovery?: boolean, key_changes?: number,
  *	stake_locked: string, delegations_received: {weight: string}},
  * "voter.power": {obstacle: Obstacle | null, eligible: boolean, stake: string,

@@ -88,6 +88,9 @@ export const hasTreasuryCalls = since(PROTOCOL_TREASURY_CALLS);
 export const hasMeetingTerms = since(PROTOCOL_MEETING_TERMS);
 export const hasNewestRules = since(PROTOCOL_VERSION);
 
+/** The ledger refuses the delegations of former members. */
+export const mayDelegate = () => ["member", "outside"].includes(session.me?.state ?? "");
+
 /** Calls an RPC method. The result is not verified. A call need not wait for
  * the client to connect, which saves round trips at start-up.
  * @template {keyof Answers} Method
@@ -108,7 +111,7 @@ export const noneIf =
 
 /** @param {string} account */
 export const findMember = (account) =>
-	ask("member.get", { account, proof: false }).catch(noneIf("unknown_account"));
+	ask("member.get", { account, proof: false, old_key: true }).catch(noneIf("unknown_account"));
 
 const PAGE_ROWS = 200;
 

@@ -48,6 +48,7 @@ export function codeSheet(entry, seed, next) {
 			h("p", "printed", location.origin + location.pathname),
 			h("code", { id: "recovery-code", translate: "no" }, code),
 			purpose(),
+			h("p", "", t("code.lost")),
 		),
 		form("copy", null, [button(t("code.print"), () => print()), submit(t("code.copy"), "")], () =>
 			copy(code),

@@ -30,6 +30,7 @@ export async function delayNotice() {
 		"info",
 		h("strong", "", ms ? t(canVote ? "lost.delayMostly" : "lost.delay", { time: duration(ms) }) : t("lost.usualDelay")),
 		link("/me/sign-in", t("lost.faster")),
+		link("/me/sign-in?back=%2Fme%2Frekey", t("lost.stolen")),
 	);
 }
 

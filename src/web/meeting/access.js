@@ -1,18 +1,18 @@
 // Advance notice of the items in which the member's ballot or proxy will not count, and the
 // registrars' way to the members without access.
-import { agenda } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
 import { askRows, hasListVotes, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { card, linkButton, row, said } from "../parts/basics.js";
-import { ignoredProxy, obstacle } from "../parts/summary.js";
+import { ignoredProxy, lentNotices, obstacle } from "../parts/summary.js";
+import { ownItems } from "./proxies.js";
 
 /** @import { FullMeeting } from "../lib/answers.js" */
 
 /** @param {FullMeeting} meeting */
-async function ownLimits({ items }) {
-	const limits = (await agenda(false)).flatMap((vote) => {
-		const reason = items.includes(vote.proposal) && !vote.ballot && (obstacle(vote.obstacle) || ignoredProxy(vote));
+async function ownLimits(meeting) {
+	const limits = (await ownItems(meeting)).flatMap((vote) => {
+		const reason = !vote.ballot && (obstacle(vote.obstacle) || ignoredProxy(vote) || (vote.lent[0]?.stranded && lentNotices(vote)));
 		return reason ? [h("h3", "", said(vote.title)), reason] : [];
 	});
 	return limits.length > 0 && card("limits", t("meeting.limits"), limits);

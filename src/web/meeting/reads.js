@@ -9,7 +9,6 @@ import { readProposal } from "../lib/voting.js";
 import { recordKey } from "../protocol/records.js";
 import { KEYS_A_REQUEST } from "../protocol/state.js";
 import { lacksResult } from "./agenda.js";
-import { awaitsFirstVote, receivedDelegations } from "./proxies.js";
 
 /** @import { FullMeeting, Row } from "../lib/answers.js" */
 
@@ -44,6 +43,5 @@ export function prefetchAgenda(meeting, height) {
 	const account = session.me?.account;
 	if (account && meeting.state === "announced")
 		prefetch(agenda(false), askRows("delegation.list", "delegations", { account }));
-	if (awaitsFirstVote(meeting)) prefetch(receivedDelegations());
 	prefetchRecords(meeting.agenda.flatMap(prefetchItem).slice(0, KEYS_A_REQUEST), height);
 }

@@ -7,7 +7,7 @@ import { duration, moment } from "../lib/format.js";
 import { markStale } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
-import { ask, askRows, parameters, send, session } from "../lib/session.js";
+import { ask, askRows, mayDelegate, parameters, send, session } from "../lib/session.js";
 import { forCopying, readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { fold, nameOf, notice, quiet, said } from "../parts/basics.js";
@@ -16,11 +16,13 @@ import { action, cleanText, field, form, input, readText, submit, textarea } fro
 import { gate } from "../parts/gate.js";
 import { isInSession, isPending } from "../parts/meeting-card.js";
 import { Picker } from "../parts/picker.js";
+import { openVotesNote } from "../parts/summary.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { provenMeeting } from "../protocol/meetings.js";
 import { provenProposal } from "../protocol/proven.js";
 import { ModeField, permittedModes } from "../sealed/mode.js";
 import { readOutlook, remainingElections, survivors } from "./fates.js";
+import { ownItems } from "./proxies.js";
 import { fullAgenda } from "./wording.js";
 
 /** @import { FullMeeting, Proposal, Row } from "../lib/answers.js" */
@@ -221,17 +223,20 @@ async function motionForm(meeting) {
 
 /** The delegation is conditional, so that a standing proxy resumes after the meeting.
  * @param {FullMeeting} meeting */
-async function proxyTool({ ends_ms, agenda }) {
-	const all = await askRows("delegation.list", "delegations", { account: session.me?.account });
+async function proxyTool(meeting) {
+	const { ends_ms, agenda } = meeting;
+	if (!mayDelegate() || Number(ends_ms) <= session.client.now()) return null;
+	const [all, items] = await Promise.all([askRows("delegation.list", "delegations", { account: session.me?.account }), ownItems(meeting)]);
 	const given = all.find(({ expires_ms }) => expires_ms === ends_ms);
 	if (given?.target)
 		return h("div", { id: "proxy-given", class: "stack" },
 			h("p", "", rich("meeting.proxyIs", { name: nameOf(given.target, given.target_name) })),
+			openVotesNote(items, given.target),
 			action("undelegate", t("power.end"), () => sendAndReload({ undelegate: { serials: [given.serial] } })));
 	const who = new Picker(t("delegate.to"));
 	const hint = quiet(t("meeting.proxyHint", { time: moment(ends_ms) }));
 	const types = [...new Set(["standard", ...agenda.flatMap(({ type }) => type ?? [])])];
-	return tool("proxy", form("proxy", [who, hint], submit(t("delegate.title")), async () => {
+	return tool("proxy", form("proxy", [who, hint, openVotesNote(items)], submit(t("delegate.title")), async () => {
 		const [target] = who.read();
 		if (isMe({ account: target })) throw new Mistake("picker.notYou", {}, who.box);
 		await who.checkNames();

@@ -51,13 +51,16 @@ const openVotes = () =>
 		"agenda",
 	);
 
+/** @param {import("../lib/answers.js").Standing} vote */
+const isSettled = (vote) => vote.represented && !vote.proxy_ballots_left;
+
 /** A replaced key has an agenda only if it can vote on the register.
  * @param {ReturnType<typeof meetingCards>} meetings list their upcoming items themselves */
 async function myVotes(meetings) {
 	const [all, approvals, { items, needsApproval }] = await Promise.all([agenda().then(withVetoes), actsToApprove(), meetings]);
 	if (!session.me && !all.length) return null;
 	const votes = all.filter((vote) => !vote.vetoed);
-	const waiting = votes.filter((vote) => waitsForMe(vote) && !vote.represented);
+	const waiting = votes.filter((vote) => waitsForMe(vote) && !isSettled(vote));
 	const rest = votes.filter((vote) => !vote.may_vote && !vote.ballot);
 	// A wallet may turn out to have no tokens.
 	const title = waiting.some((vote) => vote.isPowerUnknown) ? t("home.title") : undefined;
@@ -76,12 +79,12 @@ async function myVotes(meetings) {
 		...nominations,
 		group(
 			"represented",
-			votes.filter((vote) => waitsForMe(vote) && vote.represented),
+			votes.filter((vote) => waitsForMe(vote) && isSettled(vote)),
 			items,
 		),
 		group(
 			"voted",
-			votes.filter((vote) => vote.ballot),
+			votes.filter((vote) => vote.ballot && !waitsForMe(vote)),
 			items,
 		),
 		group(

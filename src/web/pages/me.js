@@ -1,7 +1,7 @@
 // The Me tab: #/me[/SECTION]. It also has the steps for signing in and choosing the voter.
 import { fill, h } from "../lib/dom.js";
 import { lacksBackup } from "../lib/keyring.js";
-import { session } from "../lib/session.js";
+import { hasKeyRecovery, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { tokenPower } from "../lib/token-power.js";
 import { t } from "../lib/words.js";
@@ -18,7 +18,7 @@ import { personalData } from "../me/privacy.js";
 import { rekey } from "../me/rekey.js";
 import { reminders } from "../me/reminders.js";
 import { signInPage } from "../me/sign-in.js";
-import { fold, link, linkButton, quiet, said } from "../parts/basics.js";
+import { fold, link, linkButton, notice, quiet, said } from "../parts/basics.js";
 import { backupReminder, gate, insecure } from "../parts/gate.js";
 import { problem } from "../parts/problem.js";
 
@@ -110,6 +110,16 @@ function keepPage(entry, back) {
 	];
 }
 
+/** The missing safeguards against the loss of this device. @param {Entry} entry */
+function precautions({ passkey, hasBackup }) {
+	if (!session.oneVoteEach || session.me?.state !== "member" || !hasKeyRecovery()) return null;
+	const steps = [
+		passkey && !hasBackup && link("/me/keep", t("first.code")),
+		session.me.guardians.length === 0 && link("/me/guardians", t("guardians.gone")),
+	];
+	return steps.some(Boolean) && notice("info precautions", t("me.precautions"), steps);
+}
+
 /** @param {Entry} entry @param {Route} route */
 async function overview(entry, route) {
 	const { me } = session;
@@ -121,7 +131,7 @@ async function overview(entry, route) {
 			h("span", "whole", link("/me/switch", t("me.switch"))),
 		),
 		!entry.holder && gate(),
-		backupReminder(),
+		backupReminder() || precautions(entry),
 		await sectionList(route),
 		(me || entry.holder || uses().wallet) &&
 			h(

@@ -328,7 +328,7 @@ export async function fullPage({ shown, alerts, standing }) {
 		lostBallots(shown),
 		outcome,
 		warned,
-		columns(wide, [narrow, tools, tallyCard(shown), resultAppeal(shown), trustees], sharing(shown)),
+		columns(wide, [narrow, tools, tallyCard(shown), resultAppeal(shown, standing), trustees], sharing(shown)),
 	];
 }
 

@@ -1,16 +1,22 @@
 // Warnings shown above every page when the member faces a key replacement or an
-// exclusion, or relies on a former member.
+// exclusion, relies on a former member, or has an old key that acts.
+import { privateSite } from "../lib/access.js";
+import { loadBallotStatus } from "../lib/cast-ballots.js";
 import { confirmed } from "../lib/confirmed.js";
 import { departureOf, shownGround } from "../lib/departure.js";
 import { byId, fill, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
+import { news } from "../lib/live.js";
 import { reload } from "../lib/route.js";
 import { hasNewestRules, send, session } from "../lib/session.js";
+import { delayed } from "../lib/timers.js";
 import { language, rich, t } from "../lib/words.js";
 import { link, notice, person, quote } from "./basics.js";
 import { action } from "./form.js";
 
 /** @import { Act } from "../lib/answers.js" */
+
+const BALLOT_CHECK_MS = 1000;
 
 /** @param {Act} act */
 function due({ state, appeal_state, general_appeal, due_ms }) {
@@ -65,6 +71,17 @@ const exclusion = (act) =>
 		act.departure && objection(act),
 		link(`/act/${act.act}`, t("alarm.appeal")),
 	);
+
+/** A failed check keeps the alerts, and the next refresh repeats it. */
+export async function reviewOldKey() {
+	const { client, entry, me, pending, replaced } = session;
+	const isDue = me ? me.has_old_key : !replaced && (pending || entry?.replaces);
+	if (!client || !entry || !isDue || privateSite.isLocked) fill(byId("old-key"));
+	else await loadBallotStatus().then((code) => code.showOldKeyAlerts(entry)).catch(() => null);
+}
+
+// A meeting's page is not refreshed after a ballot.
+news.addEventListener("ballot", delayed(reviewOldKey, () => BALLOT_CHECK_MS));
 
 let shown = "";
 

@@ -1,5 +1,6 @@
 // Notices on whether a ballot was counted, for receipts and for a member who returns.
 // Loaded on demand.
+import { standingIn } from "../lib/agenda.js";
 import { scoped } from "../lib/base.js";
 import { keptBallots, reviewNotices, storeBallots, WATCH_MS } from "../lib/cast-ballots.js";
 import { h } from "../lib/dom.js";
@@ -15,6 +16,7 @@ import { button, notice, row, said } from "./basics.js";
 
 // In a script of its own, the code that the minutes share with this module would cost a returning member a request.
 export { readClosed } from "../protocol/closed-ballots.js";
+export { showOldKeyAlerts } from "./old-key.js";
 
 /** @import { Kept } from "../lib/cast-ballots.js" */
 /** @import { BallotStatus } from "../protocol/ballot-status.js" */
@@ -37,7 +39,7 @@ function statusNotice({ status, cause, unproven, unordered }) {
 /** @param {import("../protocol/receipt.js").CastBallot[]} ballots */
 export async function receiptStatuses(ballots) {
 	const [statuses] = await Promise.all([
-		ballotStatuses(session.client, ballots),
+		ballotStatuses(session.client, ballots, session.entry?.replaces),
 		loadStatusPhrases(),
 	]);
 	return statuses.map((each) => ({ ...each, note: statusNotice(each) }));
@@ -79,16 +81,15 @@ async function lossNotice(read, lost) {
 	for (const each of lost) document.querySelector(`[data-confirms="${id} ${each.time_ms}"]`)?.remove();
 	const isOwn = read.signer === null || lost.some((each) => read.voterOf(each) === read.signer);
 	const status = read.statusOf(lost[0]);
+	const standing = read.vote?.id === id && read.vote?.state === "voting" ? await standingIn(proposal) : undefined;
 	const element =
 		((status.cause || status.unproven) && statusNotice(status)) ||
-		notice("warn", h("strong", "", t("status.replaced")), h("p", "", t("status.elsewhere")));
+		notice("warn", h("strong", "", t("status.replaced")), h("p", "", t("status.elsewhere"), session.me && ` ${t("status.rekey")}`));
 	const words = { title: said(title), time: moment(time_ms), count: lost.length };
 	element.firstChild?.after(h("p", "", rich(isOwn ? "status.yours" : "status.proxied", words)));
 	element.append(
 		row(
-			read.vote?.id === id &&
-				read.vote?.state === "voting" &&
-				button(t("status.voteAgain"), () => voteAgain(proposal), "primary"),
+			standing?.may_vote && button(t("status.voteAgain"), () => voteAgain(proposal), "primary"),
 			button(t("status.dismiss"), () => {
 				update(lost, () => []);
 				element.remove();
@@ -103,6 +104,8 @@ async function lossNotice(read, lost) {
 function needsNotice(read, ballot) {
 	const { status, cause, unproven } = read.statusOf(ballot);
 	if (status !== "replaced") return Boolean(cause);
+	// old-key.js reports that ballot, together with the step against it.
+	if (!unproven && read.ownKey && read.signed.get(read.voterOf(ballot))?.account === read.ownKey) return false;
 	const signer = read.held.get(read.voterOf(ballot))?.signer_index ?? read.signer;
 	const isLatest = keptBallots(ballot.account).some(({ id, time_ms }) => id === ballot.id && time_ms === ballot.time_ms);
 	return isLatest && (unproven || signer === read.signer);
@@ -112,7 +115,7 @@ function needsNotice(read, ballot) {
  * @param {Promise<unknown>} earlier the check of the earlier votes, which must succeed before this vote's root is stored */
 async function review(ballots, state, earlier) {
 	const [{ proposal, account }] = ballots;
-	const read = await new VoteBallots(session.client, proposal, account, state).check(ballots);
+	const read = await new VoteBallots(session.client, proposal, account, state, session.entry?.replaces).check(ballots);
 	const findLost = () => ballots.filter((each) => needsNotice(read, each));
 	if (findLost().length) {
 		// The checkpoint may only be lagging.

@@ -8,7 +8,7 @@ import { markStale, news } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
 import { forgetReads } from "../lib/reading.js";
 import { reload } from "../lib/route.js";
-import { askRows, session } from "../lib/session.js";
+import { session } from "../lib/session.js";
 import { delayed, retrying } from "../lib/timers.js";
 import { tokenPower } from "../lib/token-power.js";
 import { CHOICES, weight } from "../lib/units.js";
@@ -25,7 +25,9 @@ import {
 	fold,
 	link,
 	linkButton,
+	nameOf,
 	notice,
+	person,
 	quiet,
 	quote,
 	row,
@@ -169,19 +171,6 @@ async function nextItem({ proposal, meeting }, style) {
 	return next ? linkButton(`/proposal/${next.proposal}`, t("ballot.next"), style) : linkButton("/", t("toStart"), style);
 }
 
-/** The members who have delegated to the voter. Returns null unless they explain the number of
- * delegated votes, which also depends on caps, chains and the members' own ballots.
- * @param {Proposal} shown @param {number} count */
-async function principalNames({ snapshot_height }, count) {
-	const params = { account: session.me?.account, received: true };
-	const rows = await askRows("delegation.list", "delegations", params, count + 1);
-	const isPlain = rows.every(
-		(each) => each.kind === "full" && each.principal_name && !each.expired && BigInt(each.from_height) <= BigInt(snapshot_height),
-	);
-	if (rows.length !== count || !isPlain) return null;
-	return h("span", "", rows.map(({ principal_name }, i) => [i > 0 && ", ", said(`${principal_name}`)]));
-}
-
 /** Calls `listener` for events of this type, until `element` leaves the page.
  * @param {Element} element @param {string} type @param {(tx?: string) => void} listener */
 function watch(element, type, listener) {
@@ -225,6 +214,8 @@ export class Ballot extends HTMLElement {
 	 * change is `undefined`. @type {Set<string | undefined>} */
 	reported = new Set();
 	lent = h("div", "stack");
+	/** It changes when a represented member votes in person. @type {HTMLElement | null} */
+	powerLine = null;
 	/** Not on the page while a confirmation or another member's ballot is shown. */
 	body = h("div", "stack");
 
@@ -271,9 +262,10 @@ export class Ballot extends HTMLElement {
 		if (
 			standing.may_vote === before.may_vote &&
 			isSameBallot(standing.ballot, before.ballot)
-		)
+		) {
 			merge(this.lent, this.lentNotes(standing));
-		else this.update(standing);
+			if (this.powerLine) fill(this.powerLine, this.powerText(standing)).hidden = !this.powerLine.firstChild;
+		} else this.update(standing);
 	}
 
 	/** @param {Standing} standing */
@@ -435,21 +427,25 @@ export class Ballot extends HTMLElement {
 	}
 
 	power() {
-		const { own, borrowed } = this.standing;
+		const text = this.powerText(this.standing);
+		this.powerLine = text ? quiet(text) : null;
+		return this.powerLine;
+	}
+
+	/** @param {Standing} standing */
+	powerText({ own, borrowed, principals, principals_names }) {
 		const { tally } = this.shown;
 		// In a secret vote, each member has a separate ballot.
 		const counted = this.format.duties ? 0n : BigInt(borrowed?.counted ?? 0);
+		if (counted > 0n && principals && principals.length <= NAMES_MAX) {
+			const names = h("span", "", principals.map((key, i) => [i > 0 && ", ", principals_names?.[i] ? nameOf(key, principals_names[i]) : t("ballot.unnamed")]));
+			return rich("ballot.alsoFor", { names });
+		}
 		const lines = [
 			own && !session.oneVoteEach && t("ballot.own", { amount: weight(own.weight, tally) }),
 			counted > 0n && t("ballot.borrowed", { amount: weight(counted, tally) }),
 		].filter(Boolean);
-		const line = quiet(lines.join(" "));
-		if (session.oneVoteEach && counted > 0n && counted <= NAMES_MAX)
-			principalNames(this.shown, Number(counted)).then(
-				(names) => names && fill(line, rich("ballot.alsoFor", { names })),
-				() => null,
-			);
-		return lines.length > 0 && line;
+		return lines.length > 0 && lines.join(" ");
 	}
 
 	/** @param {NonNullable<Standing["ballot"]>} ballot */
@@ -468,15 +464,18 @@ export class Ballot extends HTMLElement {
 			state === "voting" &&
 				!session.pending &&
 				ballot.changes_left <= FEW_CHANGES &&
-				quiet(why?.why === "new_key" ? t("ballot.oldKey") : t("ballot.changesLeft", { count: ballot.changes_left })),
+				(why?.why === "recovered_key" ? obstacle(why) :
+					quiet(why?.why === "new_key" ? t("ballot.oldKey") : t("ballot.changesLeft", { count: ballot.changes_left }))),
 			next,
 		];
 	}
 
 	/** The reason why the member has neither a ballot nor a form. */
 	absence() {
-		const { may_vote, state, lent, obstacle: why } = this.standing;
+		const { may_vote, state, lent, carrier, carrier_name, obstacle: why } = this.standing;
 		if (why || (this.shown.privacy === "secret" && lent[0]?.choice)) return null;
+		if (carrier) return quiet(rich("lent.marked", { name: person(carrier, carrier_name) }));
+		if (carrier === null) return quiet(t("ballot.nobody"));
 		return quiet(t(state === "submitted" || may_vote ? "ballot.soon" : "ballot.none"));
 	}
 

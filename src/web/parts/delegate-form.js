@@ -1,10 +1,11 @@
 // Delegation form: for all subjects, some subjects or an amount, with an
 // optional end date.
+import { agenda } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
 import { TOKEN_PLACES } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
-import { ask, parameters, send, session } from "../lib/session.js";
+import { ask, mayDelegate, parameters, send, session } from "../lib/session.js";
 import { isTypeUsed } from "../lib/subjects.js";
 import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
@@ -21,6 +22,7 @@ import {
 	tick,
 } from "./form.js";
 import { Picker } from "./picker.js";
+import { openVotesNote } from "./summary.js";
 
 /** The fields for the delegation's scope, and a reader that returns their
  * part of the payload. */
@@ -73,13 +75,14 @@ function extent() {
 
 /** @param {string} [account] of the suggested delegate */
 export async function delegateForm(account) {
+	if (!mayDelegate()) return null;
 	const who = new Picker(
 		t("delegate.to"),
 		account ? [await ask("member.get", { account })] : [],
 	);
 	const what = extent();
 	const until = input("until", { type: "date" });
-	const rules = await parameters();
+	const [rules, votes] = await Promise.all([parameters(), agenda(false)]);
 	const count = Number(rules["delegation.max_proxies"].value);
 	const isOneHop = rules["delegation.depth"].value === "1";
 	return card(
@@ -90,6 +93,7 @@ export async function delegateForm(account) {
 			` ${t(isOneHop ? "delegate.oneHop" : "delegate.passedOn")}`,
 			count > 0 && ` ${t("delegate.cap", { count })}`,
 		),
+		openVotesNote(votes),
 		form(
 			"delegate",
 			[

@@ -6,19 +6,20 @@ import { go } from "../lib/route.js";
 import { send, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { isRefusal } from "../protocol/errors.js";
-import { card, fold } from "./basics.js";
+import { card, fold, quiet } from "./basics.js";
 import { field, form, readText, submit, textarea } from "./form.js";
 
 /** @param {unknown} error @returns {never} */
 function explain(error) {
-	if (isRefusal(error, "not_eligible")) throw new Mistake("review.onProbation");
 	throw isRefusal(error, "no_appeal") ? new Mistake("review.tooLate") : error;
 }
 
-/** Returns null unless an appeal is possible. @param {import("../lib/answers.js").Proposal} shown */
-export function resultAppeal({ proposal, review }) {
+/** Returns null unless an appeal is possible. @param {import("../lib/answers.js").Proposal} shown
+ * @param {import("../lib/answers.js").Standing} [standing] */
+export function resultAppeal({ proposal, review }, standing) {
 	if (!session.me || !review?.waits_until_ms || review.appeal) return null;
 	if (Number(review.appeal_until_ms) <= session.client.now()) return null;
+	if (!standing?.may_appeal) return session.me.state === "member" && card("appeal", t("act.appeal"), quiet(t("review.onProbation")));
 	const reason = textarea("reason", 2);
 	const rule = { time: moment(Number(review.appeal_until_ms)), count: Math.floor(review.established / 2) + 1 };
 	const fields = [h("p", "", t("review.how", rule)), field(t("reference.optional"), reason, t("reference.appeal"))];

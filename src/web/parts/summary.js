@@ -1,6 +1,6 @@
 // Summary cards of proposals, including the member's status in each vote.
-import { keptBallots, votingKeys, WATCH_MS } from "../lib/cast-ballots.js";
-import { h } from "../lib/dom.js";
+import { keptBallots, signerOf, votingKeys, WATCH_MS } from "../lib/cast-ballots.js";
+import { fill, h } from "../lib/dom.js";
 import { earlier, moment, timeLeft } from "../lib/format.js";
 import { session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
@@ -249,20 +249,33 @@ export const lentNotices = (vote) =>
 		);
 	});
 
-/** The note on an own ballot for which this device has no receipt. @param {Standing} vote */
-export const elsewhereNote = ({ proposal, ballot, voting_end_ms }) =>
-	ballot &&
-	!ballot.proxy &&
-	session.client.now() < Number(voting_end_ms) + WATCH_MS &&
-	!votingKeys().flatMap(keptBallots).some((each) => each.proposal === proposal && Number(each.height) >= Number(ballot.height)) &&
-	quiet(t("ballot.elsewhere"));
+/** The open votes in which a change of proxy has no effect, unless `target` is the proxy in them already.
+ * @param {Standing[]} votes @param {string | null} [target] */
+export function openVotesNote(votes, target) {
+	const open = votes.filter(({ may_vote, ballot, lent }) => may_vote && !ballot && !lent.some(({ to }) => to === target));
+	return open.length > 0 && notice("warn open-votes", h("p", "", t("delegate.openVotes")), open.map(proposalLink));
+}
+
+/** The note on an own ballot from another device, unless its receipt proves that the key in use signed it.
+ * @param {Standing} vote */
+export function elsewhereNote({ proposal, ballot, voting_end_ms }) {
+	if (!ballot || ballot.proxy || session.client.now() >= Number(voting_end_ms) + WATCH_MS) return null;
+	if (votingKeys().flatMap(keptBallots).some((each) => each.proposal === proposal && Number(each.height) >= Number(ballot.height))) return null;
+	const note = h("p", { class: "quiet elsewhere", hidden: true });
+	signerOf(proposal, ballot.height).then((signer) => {
+		if (signer === session.entry?.account) note.toggleAttribute("data-signed", true);
+		else fill(note, t(signer ? "ballot.otherKey" : "ballot.elsewhere")).hidden = false;
+	});
+	return note;
+}
 
 /** @param {Standing} vote */
 function myPart(vote) {
 	const { ballot, election } = vote;
-	if (!ballot) return [obstacle(vote.obstacle), ignoredProxy(vote) || lentNotices(vote)];
+	const duty = vote.proxy_ballots_left ? h("p", "", t("lent.missing", { count: vote.proxy_ballots_left })) : null;
+	if (!ballot) return [obstacle(vote.obstacle), ignoredProxy(vote) || lentNotices(vote), duty];
 	const hasMarks = election && ballot.choice === "for";
-	return [row(t("ballot.yours"), !hasMarks && choiceBadge(ballot.choice, election)), elsewhereNote(vote)];
+	return [row(t("ballot.yours"), !hasMarks && choiceBadge(ballot.choice, election)), elsewhereNote(vote), duty];
 }
 
 /** The node sends only the first labels, and none while it lacks the definition.

@@ -58,8 +58,10 @@ export const latestReader = async (client) => new SharedReader(client, (await cl
 
 /** The proven records of one vote, for the ballots that one key signed. */
 export class VoteBallots {
-	/** @param {Client} client @param {number} number @param {string} account @param {SharedReader} state */
-	constructor(client, number, account, state) {
+	/** @param {Client} client @param {number} number @param {string} account @param {SharedReader} state
+	 * @param {string} [ownKey] A former key that the member is known to have had. */
+	constructor(client, number, account, state, ownKey = undefined) {
+		this.ownKey = ownKey;
 		this.client = client;
 		this.number = number;
 		this.account = account;
@@ -156,7 +158,7 @@ export class VoteBallots {
 		if (signed && !hasSignedOrder(cast, held, signer, signed))
 			return { status: "replaced", unproven: true, unordered: true };
 		// The validators could invent a former key without the member noticing.
-		return { status: "replaced", unproven: !signed?.isCurrent && signed?.account !== cast.account };
+		return { status: "replaced", unproven: !signed || (!signed.isCurrent && ![cast.account, this.ownKey].includes(signed.account)) };
 	}
 }
 
@@ -165,13 +167,14 @@ export class VoteBallots {
  * ended, and `time_ms` is the time of the proof.
  * @param {Client} client
  * @param {CastBallot[]} ballots From `castBallots`.
+ * @param {string} [ownKey] A former key that the member is known to have had.
  */
-export async function ballotStatuses(client, ballots) {
+export async function ballotStatuses(client, ballots, ownKey = undefined) {
 	/** @type {Record<number, VoteBallots>} */
 	const votes = {};
 	const state = await latestReader(client);
 	for (const { proposal, account } of ballots)
-		votes[proposal] ??= await new VoteBallots(client, proposal, account, state)
+		votes[proposal] ??= await new VoteBallots(client, proposal, account, state, ownKey)
 			.check(ballots.filter((each) => each.proposal === proposal));
 	return ballots.map((cast) => {
 		const vote = votes[cast.proposal];

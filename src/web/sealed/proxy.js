@@ -37,7 +37,7 @@ export class ProxyDuties {
 	}
 
 	async read() {
-		const account = voter()?.account;
+		const account = session.replaced ? session.entry?.account : voter()?.account;
 		if (account && !session.pending) this.members = await askRows("proxy.list", "members", { proposal: this.proposal, account });
 	}
 
@@ -68,7 +68,7 @@ export class ProxyDuties {
 	prompt(place, chosen) {
 		const waiting = this.members.filter((each) => !this.hasBallot(each));
 		const member = waiting.find(({ can_cast }) => can_cast);
-		if (!member) return waiting.length > 0 && h("p", "", t("proxy.omitted", { count: waiting.length }));
+		if (!member) return waiting.length > 0 && h("p", "", t(place.standing.obstacle ? "proxy.barred" : "proxy.omitted", { count: waiting.length }));
 		const mark = () => place.markFor(member, heading(member));
 		const buttons = chosen
 			? [submit(t("proxy.same")), button(t("proxy.other"), mark)]
@@ -81,7 +81,7 @@ export class ProxyDuties {
 	list(place) {
 		const rows = this.members.map((member) => {
 			const name = nameOf(member);
-			if (!member.can_cast) return quiet(rich(member.cast_by === "member" ? "proxy.voted" : "proxy.limit", { name }));
+			if (!member.can_cast) return quiet(rich(member.cast_by === "member" ? "proxy.voted" : member.cast_by ? "proxy.fixed" : "proxy.limit", { name }));
 			const label = rich(this.hasBallot(member) ? "proxy.changeFor" : "proxy.voteFor", { name });
 			return button(h("span", "", label), () => place.markFor(member, heading(member)), "entry");
 		});

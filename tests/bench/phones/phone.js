@@ -38,7 +38,7 @@ export class Phone extends Device {
 		super(site, pass);
 		this.member = member;
 		this.account = member.account;
-		this.memberGet = ["member.get", { account: member.account, proof: false }];
+		this.memberGet = ["member.get", { account: member.account, proof: false, old_key: true }];
 		this.delegations = ["delegation.list", { account: member.account, limit: 200 }];
 	}
 
@@ -120,7 +120,6 @@ export class Phone extends Device {
 		return this.batchWithProof(
 			[...ended.flatMap((each) => keysOf("P2klm", each)), ...upcoming.flatMap((each) => keysOf("P", each))],
 			this.standing({ tallies: false, limit: 200 }), this.delegations, upcoming.length > 0 && OFFICES,
-			upcoming.length === agenda.length && ["delegation.list", { account: this.account, received: true, limit: 200 }],
 			...[...ended, ...upcoming].map(proposalGet), ...ended.map(electionGet));
 	}
 

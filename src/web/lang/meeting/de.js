@@ -63,7 +63,7 @@ const phrases = {
 	"meeting.noAccessRoll": "{count} noch nicht beigetretenes Mitglied kann nicht abstimmen.|{count} noch nicht beigetretene Mitglieder können nicht abstimmen.",
 	"meeting.refused": "Noch nicht stimmberechtigt: {names}",
 	"meeting.proxy": "Vollmacht erteilen",
-	"meeting.proxyHint": "Für alle Abstimmungen dieser Themen, die vor {time} beginnen. Ihre eigene Stimme geht vor.",
+	"meeting.proxyHint": "Für die Abstimmungen dieser Themen, die ab jetzt und vor {time} beginnen. Ihre eigene Stimme geht vor.",
 	"meeting.proxyIs": "Ihre Vertretung: {name}",
 	"meeting.proxyNotice": "Wenn Sie nicht teilnehmen können, wählen Sie vor Beginn der Abstimmung auf der Seite der Versammlung „Vollmacht erteilen“. Dieses Mitglied stimmt dann für Sie ab, sofern Sie nicht selbst abstimmen.",
 	"meeting.proxyFor": "Sie haben eine Vollmacht von: {names}",

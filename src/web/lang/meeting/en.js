@@ -61,7 +61,7 @@ const phrases = {
 	"meeting.noAccessRoll": "{count} member who has not joined cannot vote.|{count} members who have not joined cannot vote.",
 	"meeting.refused": "Cannot vote yet: {names}",
 	"meeting.proxy": "Name a proxy",
-	"meeting.proxyHint": "For all votes on these subjects that open before {time}. Your own ballot prevails.",
+	"meeting.proxyHint": "For the votes on these subjects that open from now until {time}. Your own ballot prevails.",
 	"meeting.proxyIs": "Your proxy: {name}",
 	"meeting.proxyNotice": "If you cannot attend, choose “Name a proxy” on the meeting’s page before voting opens. That member then votes for you, unless you vote yourself.",
 	"meeting.proxyFor": "You are the proxy of: {names}",

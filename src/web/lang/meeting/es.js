@@ -63,7 +63,7 @@ const phrases = {
 	"meeting.noAccessRoll": "{count} miembro que aún no ha entrado no puede votar.|{count} miembros que aún no han entrado no pueden votar.",
 	"meeting.refused": "Aún no pueden votar: {names}",
 	"meeting.proxy": "Nombrar representante",
-	"meeting.proxyHint": "Para toda votación sobre estos temas que se abra antes del {time}. Su propio voto prevalece.",
+	"meeting.proxyHint": "Para las votaciones sobre estos temas que se abran desde ahora hasta el {time}. Su propio voto prevalece.",
 	"meeting.proxyIs": "Su representante: {name}",
 	"meeting.proxyNotice": "Si no puede asistir, elija «Nombrar representante» en la página de la asamblea antes de que se abra la votación. Ese miembro votará por usted, salvo que usted vote en persona.",
 	"meeting.proxyFor": "Usted representa a: {names}",

@@ -63,7 +63,7 @@ const phrases = {
 	"meeting.noAccessRoll": "{count} membre non inscrit ne peut pas voter.|{count} membres non inscrits ne peuvent pas voter.",
 	"meeting.refused": "Ne peuvent pas encore voter : {names}",
 	"meeting.proxy": "Donner procuration",
-	"meeting.proxyHint": "Pour tout vote sur ces sujets ouvert avant le {time}. Votre propre bulletin prévaut.",
+	"meeting.proxyHint": "Pour les votes sur ces sujets ouverts entre maintenant et le {time}. Votre propre bulletin prévaut.",
 	"meeting.proxyIs": "Votre mandataire : {name}",
 	"meeting.proxyNotice": "En cas d’absence, choisissez « Donner procuration » sur la page de l’assemblée avant l’ouverture du vote. Ce membre vote alors pour vous, sauf si vous votez vous-même.",
 	"meeting.proxyFor": "Vous avez la procuration de : {names}",

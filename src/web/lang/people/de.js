@@ -18,7 +18,7 @@ const phrases = {
 	"show.history": "Verlauf",
 	"people.phone": "Neues Telefon",
 	"people.phoneHint": "Wartezeit nach der Zustimmung: {time}. Ein Wiederherstellungscode oder zweites Gerät ist schneller. Sonst öffnet das Mitglied diesen Link und schickt Ihnen eine Anfrage.",
-	"people.phoneNow": "Das Mitglied scannt diesen Code, und Sie scannen die Anfrage auf dessen Telefon. Nach der Bestätigung kann es sofort abstimmen. Wartezeit bis zum Ersatz des alten Schlüssels: {time}.",
+	"people.phoneNow": "Das Mitglied scannt diesen Code, und Sie scannen die Anfrage auf dessen Telefon. Nach der Bestätigung kann es sofort abstimmen. Wartezeit bis zum Ersatz des alten Schlüssels: {time}. Über Regeln, Gelder und Einsprüche stimmt dieser noch länger ab. Mit dem Notfallcode kann das Mitglied ihn stattdessen sofort ersetzen.",
 	"people.linksLater": "Die neuen Links brauchen zuerst eine Zustimmung.",
 	"people.renewAll": "{count} abgelaufenen Link erneuern|{count} abgelaufene Links erneuern",
 	"people.unlistSure": "Das streicht die Person aus der Mitgliederliste.",

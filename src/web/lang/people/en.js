@@ -16,7 +16,7 @@ const phrases = {
 	"show.history": "History",
 	"people.phone": "New phone",
 	"people.phoneHint": "Wait after approval: {time}. A recovery code or second device is quicker. Otherwise the member opens this link and sends you a request.",
-	"people.phoneNow": "The member scans this code, and you scan the request on their phone. They can vote as soon as it is approved. The old key is replaced after {time}.",
+	"people.phoneNow": "The member scans this code, and you scan the request on their phone. They can vote as soon as it is approved. The old key controls the account for {time}, and votes on rules, funds and appeals for longer. A member who has the recovery code can replace it immediately instead.",
 	"people.linksLater": "The new links need approval first.",
 	"people.renewAll": "Renew {count} expired link|Renew {count} expired links",
 	"people.unlistSure": "This removes the person from the list of members.",

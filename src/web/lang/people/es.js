@@ -18,7 +18,7 @@ const phrases = {
 	"show.history": "Historial",
 	"people.phone": "Teléfono nuevo",
 	"people.phoneHint": "Espera tras la aprobación: {time}. Un código de recuperación u otro dispositivo es más rápido. Si no, el miembro abre este enlace y le envía una solicitud.",
-	"people.phoneNow": "El miembro escanea este código y usted escanea la solicitud en su teléfono. Puede votar en cuanto se apruebe. La clave anterior se sustituye tras {time}.",
+	"people.phoneNow": "El miembro escanea este código y usted escanea la solicitud en su teléfono. Puede votar en cuanto se apruebe. La clave anterior controla la cuenta durante {time}, y vota más tiempo sobre reglas, fondos y recursos. Con el código de recuperación, el miembro puede sustituirla de inmediato.",
 	"people.linksLater": "Los enlaces nuevos necesitan antes una aprobación.",
 	"people.renewAll": "Renovar {count} enlace caducado|Renovar {count} enlaces caducados",
 	"people.unlistSure": "Esto quita a la persona de la lista de miembros.",

@@ -18,7 +18,7 @@ const phrases = {
 	"show.history": "Historique",
 	"people.phone": "Nouveau téléphone",
 	"people.phoneHint": "Délai après approbation : {time}. Un code de récupération ou un autre appareil est plus rapide. Sinon, le membre ouvre ce lien et vous envoie une demande.",
-	"people.phoneNow": "Le membre scanne ce code, puis vous scannez la demande sur son téléphone. Il peut voter dès l’approbation. L’ancienne clé est remplacée après {time}.",
+	"people.phoneNow": "Le membre scanne ce code, puis vous scannez la demande sur son téléphone. Il peut voter dès l’approbation. L’ancienne clé contrôle le compte pendant {time}, et vote plus longtemps sur les règles, les fonds et les recours. Avec son code de secours, le membre peut la remplacer immédiatement.",
 	"people.linksLater": "Les nouveaux liens doivent d’abord être approuvés.",
 	"people.renewAll": "Renouveler {count} lien expiré|Renouveler {count} liens expirés",
 	"people.unlistSure": "Cela retire la personne de la liste des membres.",

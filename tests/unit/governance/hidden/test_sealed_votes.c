@@ -517,8 +517,9 @@ static const char *castable(uint32_t number, uint32_t proxy)
 	static char text[MEMBERS + 1];
 	uint32_t count = 0;
 	size_t size = 0;
-	struct proxy_member *list = governance_proxy_members(
-		gov(), proposal_of(number), index_of(proxy), &count);
+	struct proxy_member *list =
+		governance_proxy_members(gov(), proposal_of(number),
+					 index_of(proxy), KEY_CURRENT, &count);
 
 	for (uint32_t i = 0; i < count; i++)
 		if (list[i].can_cast)

@@ -957,7 +957,7 @@ static void guardians_cannot_overwrite_the_ballots_of_a_proxy(void **state)
 
 	uint32_t count = 0;
 	struct proxy_member *list = governance_proxy_members(
-		gov(), proposal_of(n), index_of(PROXY), &count);
+		gov(), proposal_of(n), index_of(PROXY), KEY_CURRENT, &count);
 
 	assert_int_equal(count, 3);
 	for (uint32_t i = 0; i < count; i++)
