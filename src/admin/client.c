@@ -1,6 +1,8 @@
 #include "admin/client.h"
 
 #include "admin/json/json.h"
+#include "admin/json/reader.h"
+#include "admin/json/writer.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
@@ -271,8 +273,8 @@ void admin_client_queue(struct admin_client *client, const char *line,
 void admin_client_request(struct admin_client *client, uint64_t id,
 			  const char *method, json_t *params)
 {
+	struct json_writer w = {NULL, 0, 0};
 	json_t *line = json_object();
-	char *text;
 
 	json_put(line, "jsonrpc", json_string("2.0"));
 	json_put(line, "id", json_integer((json_int_t)id));
@@ -282,12 +284,11 @@ void admin_client_request(struct admin_client *client, uint64_t id,
 	if (strcmp(method, "proposal.get") == 0 ||
 	    strcmp(method, "tally.get") == 0)
 		json_put(line, "hidden", json_true());
-	text = json_dumps(line, JSON_COMPACT);
+	json_write(&w, line);
+	json_write_raw(&w, "\n");
 	json_decref(line);
-	assert(text);
-	admin_client_queue(client, text, strlen(text));
-	admin_client_queue(client, "\n", 1);
-	free(text);
+	admin_client_queue(client, w.data, w.size);
+	free(w.data);
 }
 
 size_t admin_client_unsent(const struct admin_client *client)
@@ -402,7 +403,7 @@ static enum err wait_line(struct admin_client *c, uint64_t deadline_ms,
 							 : 60000)) != 0)
 			e = admin_client_pump(c);
 	}
-	*line = json_loadb((const char *)text.data, text.size, 0, NULL);
+	*line = json_read(text.data, text.size, 0, NULL);
 	if (!*line)
 		return admin_error_set(error, ERR_RPC_PARSE,
 				       "the node's response is not valid JSON");

@@ -1,5 +1,37 @@
 #include "base/json_bounds.h"
 
+#include <string.h>
+
+#define EACH_BYTE UINT64_C(0x0101010101010101)
+
+/* The top bit of a byte is set for at least the first byte that is not plain,
+ * and for none if all are plain. */
+static uint64_t special_bytes(uint64_t word)
+{
+	const uint64_t quotes = (word ^ (EACH_BYTE * '"')) - EACH_BYTE;
+	const uint64_t slashes = (word ^ (EACH_BYTE * '\\')) - EACH_BYTE;
+	const uint64_t controls = word - (EACH_BYTE * ' ');
+
+	return (word | quotes | slashes | controls) & (EACH_BYTE * 0x80);
+}
+
+size_t json_plain_prefix(const void *text, size_t size)
+{
+	const uint8_t *bytes = text;
+	uint64_t word = 0;
+	size_t at = 0;
+
+	for (; size - at >= sizeof(word); at += sizeof(word)) {
+		memcpy(&word, bytes + at, sizeof(word));
+		if (special_bytes(word))
+			break;
+	}
+	while (at < size && bytes[at] >= ' ' && bytes[at] < 0x80 &&
+	       bytes[at] != '"' && bytes[at] != '\\')
+		at++;
+	return at;
+}
+
 static bool is_control(uint8_t byte)
 {
 	return byte < ' ' && byte != '\t' && byte != '\n' && byte != '\r';
@@ -26,6 +58,9 @@ struct json_extent json_bounds_measure(struct bytes json)
 
 		if (byte == '"') {
 			in_string = !in_string;
+			if (in_string)
+				i += json_plain_prefix(json.data + i + 1,
+						       json.size - i - 1);
 		} else if (in_string) {
 			i += byte == '\\' ? 1 : ordinary_run(json, i + 1);
 		} else if (byte == '[' || byte == '{') {

@@ -19,6 +19,10 @@ struct json_extent {
 	size_t values; /* elements and fields; an empty container counts as 1 */
 };
 
+/* The number of leading bytes that a JSON string contains as they are, without
+ * any decoding: ASCII except for controls, the quote and the backslash. */
+size_t json_plain_prefix(const void *text, size_t size);
+
 /* Measure up to the first byte that cannot occur in JSON, where a parser stops
  * too. Binary input is therefore not mistaken for deeply nested JSON. */
 struct json_extent json_bounds_measure(struct bytes json);

@@ -14,10 +14,15 @@
 
 json_t *json_u64(uint64_t v)
 {
-	char text[24];
+	char text[20];
+	size_t first = sizeof(text);
 
-	snprintf(text, sizeof(text), "%" PRIu64, v);
-	return json_string(text);
+	/* snprintf() would take several times as long. */
+	do {
+		text[--first] = (char)('0' + v % 10);
+		v /= 10;
+	} while (v > 0);
+	return json_stringn_nocheck(text + first, sizeof(text) - first);
 }
 
 json_t *json_u128(unsigned __int128 v)
@@ -44,7 +49,7 @@ json_t *json_count(uint64_t v)
 
 json_t *json_hex(const void *data, size_t size)
 {
-	char *text = mem_alloc(2 * size + 1);
+	char *text = mem_take(2 * size + 1);
 	json_t *value;
 
 	hex_encode(text, data, size);

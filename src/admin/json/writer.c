@@ -1,6 +1,7 @@
 #include "admin/json/writer.h"
 
 #include "base/arena.h"
+#include "base/json_bounds.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -54,6 +55,7 @@ static void put_string(struct json_writer *w, const char *text, size_t size)
 	while (text < end) {
 		const char *from = text;
 
+		text += json_plain_prefix(text, (size_t)(end - text));
 		/* Jansson ends every string with a NUL, which is not plain. */
 		while (is_plain(*text))
 			text++;
