@@ -68,10 +68,11 @@ static bool differs(const char *path, const json_t *said,
 	const char *name;
 	size_t i;
 
+	if (json_equal(said, expected))
+		return false;
 	if (!are_like_lists(said, expected) &&
 	    !(json_is_object(said) && json_is_object(expected)))
-		return !json_equal(said, expected) &&
-		       tell(text, path, said, expected);
+		return tell(text, path, said, expected);
 	json_array_foreach (expected, i, part) {
 		snprintf(below, sizeof(below), "%.50s[%zu]", path, i);
 		if (differs(below, json_array_get(said, i), part, text))

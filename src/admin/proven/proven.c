@@ -88,8 +88,8 @@ static void add_names(struct proven *s, json_t *expected, const json_t *said)
 		char beside[80] = "name";
 
 		if (strcmp(field, "account") != 0)
-			snprintf(beside, sizeof(beside), "%.64s_name%s", field,
-				 json_is_array(part) ? "s" : "");
+			strcpy(mempcpy(beside, field, strnlen(field, 64)),
+			       json_is_array(part) ? "_names" : "_name");
 		if (json_object_get(said, beside))
 			json_put(names, beside, names_of(s, part));
 		add_names(s, part, json_object_get(said, field));

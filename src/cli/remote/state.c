@@ -145,6 +145,26 @@ static enum err fetch_wanted(struct check *c)
 	return e;
 }
 
+/* A response can be partial. SPEC proofs 2.3. */
+static enum err fetch_all_wanted(struct check *c)
+{
+	enum err e = ERR_OK;
+
+	while (!e && json_object_size(c->wanted) > 0) {
+		const char *key;
+		json_t *unused;
+		void *next;
+
+		e = fetch_wanted(c);
+		json_object_foreach_safe(c->wanted, next, key, unused)
+		{
+			if (json_object_get(c->state.records, key))
+				json_object_del(c->wanted, key);
+		}
+	}
+	return e;
+}
+
 /* Restart the read. A draft was amended between two checkpoints, so the records
  * read so far match neither of them. */
 static void read_again(struct check *c)
@@ -169,7 +189,7 @@ static enum err read_state(struct check *c)
 			return rules_fail_newer(&c->r->error,
 						"a proven record has a layout");
 		if (!c->error && json_object_size(c->wanted) > 0)
-			c->error = fetch_wanted(c);
+			c->error = fetch_all_wanted(c);
 		else if (c->answer && c->state.torn && c->mixed)
 			read_again(c);
 		else
@@ -260,7 +280,7 @@ static enum err settle_names(struct check *c, json_t *answer)
 				  c->params, answer);
 		if (c->error || json_object_size(c->wanted) == 0)
 			break;
-		c->error = fetch_wanted(c);
+		c->error = fetch_all_wanted(c);
 	}
 	return c->error;
 }
@@ -436,23 +456,11 @@ enum err state_ask(struct remote *r, enum rpc_method_id method, json_t *params,
 
 static enum err read_keys(struct check *c, const json_t *keys)
 {
-	for (;;) {
-		json_object_clear(c->wanted);
-		for (size_t i = 0; i < json_array_size(keys); i++) {
-			const char *key =
-				json_string_value(json_array_get(keys, i));
-
-			if (!json_object_get(c->state.records, key))
-				json_put(c->wanted, key, json_true());
-		}
-		if (json_object_size(c->wanted) == 0)
-			return ERR_OK;
-
-		const enum err e = fetch_wanted(c);
-
-		if (e)
-			return e;
-	}
+	json_object_clear(c->wanted);
+	for (size_t i = 0; i < json_array_size(keys); i++)
+		json_put(c->wanted, json_string_value(json_array_get(keys, i)),
+			 json_true());
+	return fetch_all_wanted(c);
 }
 
 enum err remote_prove(struct remote *r, json_t *records, const json_t *keys,
