@@ -9,7 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define COPY_BYTES  (1u << 20)
+/* Fits into a socket's buffer, so that sending does not wait for the server. */
+#define COPY_BYTES  (128u << 10)
 #define WAITING_MAX 2048u
 
 void copier_fini(struct copier *c)

@@ -17,6 +17,7 @@
 struct database {
 	PGconn *conn;
 	struct admin_error *error;
+	bool is_copying; /* the result of a COPY has not been read */
 };
 
 /* --- Errors --- */
@@ -264,9 +265,23 @@ void database_close(struct database **db)
 
 /* --- Statements --- */
 
+static enum err finish_copy(struct database *db)
+{
+	if (!db->is_copying)
+		return ERR_OK;
+	db->is_copying = false;
+
+	const enum err e = expect(db, PQgetResult(db->conn), PGRES_COMMAND_OK);
+
+	PQclear(PQgetResult(db->conn)); /* The NULL that ends a command. */
+	return e;
+}
+
 enum err database_run(struct database *db, const char *sql)
 {
-	return expect(db, PQexec(db->conn, sql), PGRES_COMMAND_OK);
+	const enum err e = finish_copy(db);
+
+	return e ? e : expect(db, PQexec(db->conn, sql), PGRES_COMMAND_OK);
 }
 
 static json_t *rows_of(const PGresult *result)
@@ -291,7 +306,13 @@ enum err database_ask(struct database *db, const char *sql,
 					      TYPE_TEXT};
 	PGresult *result;
 	int count = 0;
+	const enum err e = finish_copy(db);
 
+	if (e) {
+		if (rows)
+			*rows = json_array();
+		return e;
+	}
 	while (params && params[count] && count < PARAMS_MAX)
 		count++;
 	result = PQexecParams(db->conn, sql, count, TYPES, params, NULL, NULL,
@@ -305,17 +326,17 @@ enum err database_copy(struct database *db, const char *table,
 		       struct bytes lines)
 {
 	char sql[256];
-	enum err e;
+	enum err e = finish_copy(db);
 
 	snprintf(sql, sizeof(sql), "COPY %s FROM STDIN", table);
-	e = expect(db, PQexec(db->conn, sql), PGRES_COPY_IN);
+	if (!e)
+		e = expect(db, PQexec(db->conn, sql), PGRES_COPY_IN);
 	if (e)
 		return e;
 	if (PQputCopyData(db->conn, (const char *)lines.data,
 			  (int)lines.size) != 1 ||
 	    PQputCopyEnd(db->conn, NULL) != 1)
 		return fail(db, NULL);
-	e = expect(db, PQgetResult(db->conn), PGRES_COMMAND_OK);
-	PQclear(PQgetResult(db->conn)); /* The NULL that ends a command. */
-	return e;
+	db->is_copying = true;
+	return ERR_OK;
 }

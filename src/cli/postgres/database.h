@@ -34,7 +34,8 @@ enum err database_run(struct database *db, const char *sql) MUST_USE;
 enum err database_ask(struct database *db, const char *sql,
 		      const char *const *params, json_t **rows) MUST_USE;
 /* Insert `lines`, which are in COPY text format and have all columns of
- * `table`. */
+ * `table`. The server works on them while the caller continues, so its error
+ * is returned by the next statement. */
 enum err database_copy(struct database *db, const char *table,
 		       struct bytes lines) MUST_USE;
 

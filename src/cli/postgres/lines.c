@@ -1,5 +1,6 @@
 #include "cli/postgres/lines.h"
 
+#include "admin/json/writer.h"
 #include "base/arena.h"
 #include "base/assert.h"
 
@@ -31,19 +32,14 @@ static void append_text(struct lines *l, const char *text)
 	lines_append(l, text, strlen(text));
 }
 
-static int on_json(const char *data, size_t size, void *context)
-{
-	lines_append(context, data, size);
-	return 0;
-}
-
 void lines_append_json(struct lines *l, const json_t *value)
 {
 	const size_t start = l->size;
-	const int failed = json_dump_callback(value, on_json, l,
-					      JSON_COMPACT | JSON_ENCODE_ANY);
+	struct json_writer w = {NULL, 0, 0};
 
-	assert(!failed);
+	json_write(&w, value);
+	lines_append(l, w.data, w.size);
+	free(w.data);
 	for (char *at = l->data + start; (at = strchr(at, '\\')); at += 2) {
 		if (strncmp(at, "\\u0000", 6) == 0)
 			memcpy(at + 2, (char[]){'F', 'F', 'F', 'D'}, 4);

@@ -10,6 +10,11 @@
 
 #define PAGE	    200u /* the node's maximum page size */
 #define STORE_BYTES (1u << 20)
+/* The columns by which the steps select rows of the history. Autovacuum
+ * analyses the others later, which here would take a third of the server's
+ * time. */
+#define HISTORY_COLUMNS                                                        \
+	"blocks (height), events (height, type, account, proposal)"
 
 struct refresh {
 	struct database *db;
@@ -152,7 +157,7 @@ static bool is_due(const struct refresh_step *step, const json_t *types)
  * empty. Autovacuum cannot see the rows of an open transaction. */
 static enum err analyze(const struct refresh *r, const char *tables)
 {
-	char sql[64];
+	char sql[128];
 
 	snprintf(sql, sizeof(sql), "ANALYZE %s", tables);
 	return database_run(r->db, sql);
@@ -162,7 +167,7 @@ static enum err run_steps(struct refresh *r, bool is_first)
 {
 	json_t *types = NULL;
 	enum err e =
-		is_first ? analyze(r, "blocks, transactions, events")
+		is_first ? analyze(r, HISTORY_COLUMNS)
 			 : database_ask(
 				   r->db,
 				   "SELECT to_json(' ' || type || ' ')"
