@@ -662,6 +662,10 @@ struct admin_backend {
 	 * certificate covers it yet. */
 	enum err (*receipt)(void *ctx, const struct hash *id,
 			    struct admin_bytes *out);
+	/* The same, but ERR_BUSY while another thread does the costly part;
+	 * admin_resume() follows. May be NULL. */
+	enum err (*try_receipt)(void *ctx, const struct hash *id,
+				struct admin_bytes *out);
 	/* Who validates in that epoch, from those of the one before; see
 	 * ledger/epochs.h. ERR_NOT_FOUND: the genesis says so, or it is to
 	 * come. */

@@ -62,15 +62,16 @@ struct receipt_facts {
 /* ---- Making one ----
  *
  * The caller fills genesis, headers and certificate, and calls these with what
- * it has stored; lists of hashes come from the arena (ERR_NO_MEMORY). What is
- * borrowed must outlive the receipt. */
+ * it has stored. What is borrowed must outlive the receipt. A tree serves many
+ * receipts, and needs MERKLE_NODES(count) hashes. */
 
-/* The transaction at `index` of its batch; ERR_NOT_FOUND when there is none,
- * ERR_MALFORMED for a batch of what is no transaction. */
-enum err receipt_set_batch(struct receipt *r, struct arena *arena,
-			   const struct hash *genesis,
-			   const struct batch *batch, uint32_t index) MUST_USE;
-/* The batch at `index` of its block; ERR_NOT_FOUND. */
+/* ERR_MALFORMED if the batch contains something that is not a transaction. */
+enum err receipt_batch_tree(struct hash *tree, const struct hash *genesis,
+			    const struct batch *batch) MUST_USE;
+/* The transaction at `index` of its batch, which must exist. */
+void receipt_set_batch(struct receipt *r, const struct batch *batch,
+		       const struct hash *tree, uint32_t index);
+/* The batch at `index` of its block. ERR_NOT_FOUND, ERR_NO_MEMORY. */
 enum err receipt_set_block(struct receipt *r, struct arena *arena,
 			   const struct batch_ref *refs, size_t count,
 			   size_t index) MUST_USE;
@@ -81,19 +82,20 @@ struct receipt_outcome {
 	struct hash results_root;
 };
 
-/* Code and place of a transaction among its block's results, and of the block
- * among the `count` outcomes of its checkpoint, in order of height. The caller
- * fills `checkpoint`. ERR_NOT_FOUND when the block has no such result, or the
- * outcomes no such block. `tree` is that of the outcomes, or NULL. */
 struct stored_block;
-enum err receipt_set_outcome(struct receipt *r, struct arena *arena,
-			     const struct hash *tx,
-			     const struct stored_block *block,
-			     const struct receipt_outcome *outcomes,
-			     size_t count, const struct hash *tree) MUST_USE;
-/* For many receipts under one checkpoint; MERKLE_NODES(count) hashes. */
+void receipt_results_tree(struct hash *tree, const struct stored_block *block);
+/* The result at `index` of its block, which must exist. */
+void receipt_set_result(struct receipt *r, const struct stored_block *block,
+			const struct hash *tree, uint32_t index);
+
 void receipt_outcome_tree(struct hash *tree,
 			  const struct receipt_outcome *outcomes, size_t count);
+/* The place of the block at `height` among the `count` outcomes of its
+ * checkpoint, in order of height; ERR_NOT_FOUND. The caller also sets the
+ * result and fills `checkpoint`. */
+enum err receipt_set_outcome(struct receipt *r, uint64_t height,
+			     const struct receipt_outcome *outcomes,
+			     size_t count, const struct hash *tree) MUST_USE;
 
 /* ---- Bytes and proof ---- */
 

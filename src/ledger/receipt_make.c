@@ -2,36 +2,29 @@
 
 #include "ledger/stored.h"
 
-static struct hash *take_leaves(struct arena *arena, size_t count)
+enum err receipt_batch_tree(struct hash *tree, const struct hash *genesis,
+			    const struct batch *batch)
 {
-	return arena_alloc(arena, count * sizeof(struct hash));
-}
-
-enum err receipt_set_batch(struct receipt *r, struct arena *arena,
-			   const struct hash *genesis,
-			   const struct batch *batch, uint32_t index)
-{
-	struct hash *leaves;
-
-	if (index >= batch->count)
-		return ERR_NOT_FOUND;
-	leaves = take_leaves(arena, batch->count);
-	if (!leaves)
-		return ERR_NO_MEMORY;
 	for (uint32_t i = 0; i < batch->count; i++) {
 		struct signature signature;
 		struct bytes body;
 
 		if (tx_split(&body, &signature, batch->txs[i], NULL))
 			return ERR_MALFORMED;
-		tx_compute_id(&leaves[i], genesis, body);
-		tx_compute_leaf(&leaves[i], &leaves[i], &signature);
+		tx_compute_id(&tree[i], genesis, body);
+		tx_compute_leaf(&tree[i], &tree[i], &signature);
 	}
+	merkle_build(tree, batch->count);
+	return ERR_OK;
+}
+
+void receipt_set_batch(struct receipt *r, const struct batch *batch,
+		       const struct hash *tree, uint32_t index)
+{
+	merkle_prove_built(&r->in_batch, tree, batch->count, index);
 	r->tx = batch->txs[index];
 	r->origin = batch->origin;
 	r->sequence = batch->sequence;
-	merkle_prove(&r->in_batch, leaves, batch->count, index);
-	return ERR_OK;
 }
 
 enum err receipt_set_block(struct receipt *r, struct arena *arena,
@@ -42,7 +35,7 @@ enum err receipt_set_block(struct receipt *r, struct arena *arena,
 
 	if (index >= count)
 		return ERR_NOT_FOUND;
-	leaves = take_leaves(arena, count);
+	leaves = arena_alloc(arena, count * sizeof(*leaves));
 	if (!leaves)
 		return ERR_NO_MEMORY;
 	for (size_t i = 0; i < count; i++)
@@ -51,27 +44,19 @@ enum err receipt_set_block(struct receipt *r, struct arena *arena,
 	return ERR_OK;
 }
 
-static enum err set_result(struct receipt *r, struct arena *arena,
-			   const struct hash *tx,
-			   const struct stored_block *block)
+void receipt_results_tree(struct hash *tree, const struct stored_block *block)
 {
-	size_t at = 0;
-	struct hash *leaves;
-
-	while (at < block->result_count &&
-	       !hash_equal(&block->results[at].id, tx))
-		at++;
-	if (at == block->result_count)
-		return ERR_NOT_FOUND;
-	leaves = take_leaves(arena, block->result_count);
-	if (!leaves)
-		return ERR_NO_MEMORY;
 	for (size_t i = 0; i < block->result_count; i++)
-		ledger_result_leaf(&leaves[i], &block->results[i].id,
+		ledger_result_leaf(&tree[i], &block->results[i].id,
 				   block->results[i].code);
-	r->code = block->results[at].code;
-	merkle_prove(&r->in_results, leaves, block->result_count, at);
-	return ERR_OK;
+	merkle_build(tree, block->result_count);
+}
+
+void receipt_set_result(struct receipt *r, const struct stored_block *block,
+			const struct hash *tree, uint32_t index)
+{
+	merkle_prove_built(&r->in_results, tree, block->result_count, index);
+	r->code = block->results[index].code;
 }
 
 void receipt_outcome_tree(struct hash *tree,
@@ -83,30 +68,16 @@ void receipt_outcome_tree(struct hash *tree,
 	merkle_build(tree, count);
 }
 
-enum err receipt_set_outcome(struct receipt *r, struct arena *arena,
-			     const struct hash *tx,
-			     const struct stored_block *block,
+enum err receipt_set_outcome(struct receipt *r, uint64_t height,
 			     const struct receipt_outcome *outcomes,
 			     size_t count, const struct hash *tree)
 {
 	size_t at = 0;
-	enum err err;
 
-	while (at < count && outcomes[at].height != block->header.height)
+	while (at < count && outcomes[at].height != height)
 		at++;
 	if (at == count)
 		return ERR_NOT_FOUND;
-	if (!tree) {
-		struct hash *made = take_leaves(arena, MERKLE_NODES(count));
-
-		if (!made)
-			return ERR_NO_MEMORY;
-		receipt_outcome_tree(made, outcomes, count);
-		tree = made;
-	}
-	err = set_result(r, arena, tx, block);
-	if (err)
-		return err;
 	merkle_prove_built(&r->in_outcome, tree, count, at);
 	r->has_outcome = true;
 	return ERR_OK;

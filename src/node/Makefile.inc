@@ -20,7 +20,9 @@ libnode_a_SOURCES = \
 	src/node/api/health.c src/node/api/health.h \
 	src/node/api/listener.c src/node/api/listener.h \
 	src/node/api/spent_links.c src/node/api/spent_links.h \
+	src/node/api/block_cache.c src/node/api/block_cache.h \
 	src/node/api/receipts.c src/node/api/receipts.h \
+	src/node/api/tx_reads.c src/node/api/tx_reads.h \
 	src/node/commit/apply.c src/node/commit/apply.h \
 	src/node/commit/certified_state.c src/node/commit/certified_state.h \
 	src/node/commit/checkpoints.c src/node/commit/checkpoints.h \

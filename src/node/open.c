@@ -23,7 +23,7 @@
 #include "ledger/epochs.h"
 #include "node/api/backend.h"
 #include "node/api/backup_stream.h"
-#include "node/api/receipts.h"
+#include "node/api/tx_reads.h"
 #include "node/archive/archive.h"
 #include "node/bridge_host.h"
 #include "node/commit/certified_state.h"
@@ -941,7 +941,7 @@ void node_free(struct node **pn)
 		socket_link_remove(n->config);
 	admin_server_free(&n->admin);
 	archive_close(n);
-	receipts_close(n);
+	tx_reads_close(n);
 	net_free(&n->net);
 	writeahead_release(n);
 	writeahead_close(n);

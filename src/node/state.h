@@ -134,8 +134,7 @@ struct node {
 	struct notify *notify; /* NULL: `alerts:` names nobody */
 	struct snapshots *snapshots;
 	struct backend_state *backend;
-	struct receipt_spans
-		*receipt_spans; /* NULL until a receipt needs one */
+	struct tx_reads *tx_reads; /* NULL until a transaction is read */
 	struct archive *archive;
 	struct backup *backup; /* NULL: none is being made */
 	struct {

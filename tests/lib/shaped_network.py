@@ -22,10 +22,10 @@ PORT = 28946
 class Member:
     """A key like wallet.Key, but fast enough for thousands of signatures."""
 
-    def __init__(self) -> None:
-        """Create a random key."""
+    def __init__(self, seed: bytes = b"") -> None:
+        """Create the key of a 32-byte seed, or a random key."""
         public, self.secret = ctypes.create_string_buffer(32), ctypes.create_string_buffer(64)
-        SODIUM.crypto_sign_seed_keypair(public, self.secret, os.urandom(32))
+        SODIUM.crypto_sign_seed_keypair(public, self.secret, seed or os.urandom(32))
         self.public = public.raw
 
     def sign(self, message: bytes) -> bytes:

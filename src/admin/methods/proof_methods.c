@@ -14,6 +14,9 @@
 /* The default checkpoint interval, and the time to certify a checkpoint. */
 #define RECEIPT_PAUSE_MAX_MS 250U
 #define CERTIFY_MS	     30U
+/* Beyond this number of deferred calls, a receipt is built on the event loop,
+ * so that none is refused. */
+#define RECEIPTS_DEFERRED_MAX 128U
 
 static enum err fetch_tx(struct rpc_call *call, struct admin_fetched *got,
 			 struct hash *id)
@@ -115,6 +118,19 @@ static bool pause_for_checkpoint(struct rpc_call *call, const struct hash *tx)
 	       call_pause(call, RPC_RECEIPT_GET, (uint32_t)due_ms + CERTIFY_MS);
 }
 
+static enum err get_receipt(struct rpc_call *call, const struct hash *tx,
+			    struct admin_bytes *out)
+{
+	const struct admin_server *s = call->server;
+	enum err e;
+
+	if (!s->backend->try_receipt || s->older.count >= RECEIPTS_DEFERRED_MAX)
+		return s->backend->receipt(s->ctx, tx, out);
+	e = s->backend->try_receipt(s->ctx, tx, out);
+	call->fetching = e == ERR_BUSY;
+	return e;
+}
+
 enum err rpc_RECEIPT_GET_handler(struct rpc_call *call)
 {
 	struct admin_server *s = call->server;
@@ -126,7 +142,7 @@ enum err rpc_RECEIPT_GET_handler(struct rpc_call *call)
 	if (!e && pause_for_checkpoint(call, &id))
 		return ERR_OK;
 	if (!e)
-		e = s->backend->receipt(s->ctx, &id, &receipt);
+		e = get_receipt(call, &id, &receipt);
 	if (!e)
 		e = removed_names_check_receipt(
 			call, (struct bytes){receipt.data, receipt.size});
@@ -168,6 +184,7 @@ static void put_signed(json_t *o, uint64_t weight, uint64_t total,
 static json_t *block_value(const struct admin_block *b)
 {
 	json_t *o = json_object(), *list = json_array();
+	json_auto_t *success = json_outcome(ERR_OK); /* shared by most rows */
 
 	json_put(o, "height", json_u64(b->height));
 	json_put(o, "hash", json_hash(&b->hash));
@@ -182,7 +199,9 @@ static json_t *block_value(const struct admin_block *b)
 		json_t *row = json_object();
 
 		json_put(row, "tx", json_hash(&b->txs[i].id));
-		json_put(row, "result", json_outcome(b->txs[i].code));
+		json_put(row, "result",
+			 b->txs[i].code ? json_outcome(b->txs[i].code)
+					: json_incref(success));
 		json_put(row, "account_index", json_count(b->txs[i].account));
 		json_put(row, "nonce", json_u64(b->txs[i].nonce));
 		json_push(list, row);

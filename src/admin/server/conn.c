@@ -225,6 +225,7 @@ static bool take_lines(struct admin_conn *c)
 	unsigned lines = 0;
 
 	while (!c->closing && !c->dead && lines < ADMIN_LINES_A_TURN &&
+	       c->server->replayed.conn != c &&
 	       waiting(c) <= ADMIN_PAUSE_BYTES) {
 		char *from = c->in + c->in_scanned;
 		char *end =

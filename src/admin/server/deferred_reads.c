@@ -1,6 +1,6 @@
-/* Deferred calls, which wait for data that the node must fetch from peers or
- * has not stored yet. These calls have no side effects, so each is simply run
- * again when new data arrives. */
+/* Deferred calls, which wait for data that the node must fetch from peers,
+ * compute in a worker, or store first. These calls have no side effects, so
+ * each is simply run again when new data arrives. */
 #include "admin/server/server.h"
 
 #include "base/arena.h"
@@ -79,24 +79,31 @@ static void forget(struct admin_server *s, struct put_off *p)
 	free(p);
 }
 
+void older_add(const struct rpc_call *call, enum rpc_method_id method,
+	       uint64_t ticket)
+{
+	struct admin_server *s = call->server;
+	struct put_off *p = add(s, ticket);
+
+	submit_waiting(s, ticket)->fetching = true;
+	submit_waiting(s, ticket)->unstored = call->unstored;
+	p->method = method;
+	p->params = call->params ? json_deep_copy(call->params) : json_object();
+}
+
 enum err older_put_off(struct rpc_call *call, enum rpc_method_id method)
 {
 	struct admin_server *s = call->server;
-	struct put_off *p;
 	uint64_t ticket;
 
-	if (s->older.count - s->older.replays == PUT_OFF_MAX ||
+	if (s->older.count - s->older.replays >= PUT_OFF_MAX ||
 	    call_later(call, WAIT_MS, &ticket)) {
 		call->retry_after_ms = BUSY_RETRY_MS;
 		return err_set(&call->text, ERR_BUSY,
 			       "too many calls are waiting for data from "
 			       "peers; retry later");
 	}
-	submit_waiting(s, ticket)->fetching = true;
-	submit_waiting(s, ticket)->unstored = call->unstored;
-	p = add(s, ticket);
-	p->method = method;
-	p->params = call->params ? json_deep_copy(call->params) : json_object();
+	older_add(call, method, ticket);
 	return ERR_OK;
 }
 

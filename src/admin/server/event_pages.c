@@ -25,7 +25,7 @@ static bool is_full(const struct page *p)
 	       p->marks_bytes >= PAGE_MARKS_BYTES;
 }
 
-static void forget_block(struct block_events *b)
+void block_events_fini(struct block_events *b)
 {
 	admin_events_fini(&b->events);
 	memset(b, 0, sizeof(*b));
@@ -33,8 +33,8 @@ static void forget_block(struct block_events *b)
 
 void event_pages_fini(struct admin_server *server)
 {
-	forget_block(&server->paged_live);
-	forget_block(&server->paged_past);
+	block_events_fini(&server->paged_live);
+	block_events_fini(&server->paged_past);
 }
 
 static void gather(void *arg, const struct admin_event *event)
@@ -46,29 +46,37 @@ static void gather(void *arg, const struct admin_event *event)
 		b->told_by = *event->told_by;
 }
 
-static enum err read_block(struct rpc_call *call, struct block_events *out,
-			   uint64_t height)
+enum err block_events_read(const struct admin_server *s,
+			   struct block_events *out, uint64_t height,
+			   struct err_text *text)
 {
-	const struct admin_server *s = call->server;
 	const struct admin_need need = {.kind = ADMIN_NEED_BLOCK,
 					.height = height};
 	struct admin_fetched got;
-	enum err e = older_fetch(s, &got, &need, &call->text);
+	enum err e = older_fetch(s, &got, &need, text);
 
 	out->height = height;
 	return e ? e : s->backend->events_at(s->ctx, height, gather, out);
+}
+
+struct admin_event block_events_at(const struct block_events *b, size_t index)
+{
+	struct admin_event event = b->events.list[index];
+
+	if (event.told_by)
+		event.told_by = &b->told_by;
+	return event;
 }
 
 /* Returns false if the page fills up before the end of the block. */
 static bool add_events(struct page *p, const struct block_events *b)
 {
 	for (; p->position < b->events.count; p->position++) {
-		struct admin_event event = b->events.list[p->position];
+		const struct admin_event event =
+			block_events_at(b, p->position);
 
 		if (is_full(p))
 			return false;
-		if (event.told_by)
-			event.told_by = &b->told_by;
 		if (p->types >> event.type & 1) {
 			json_push(p->events, event_value(&event));
 			p->marks_bytes += event.marks.size;
@@ -92,15 +100,15 @@ static enum err add_block(struct rpc_call *call, struct page *p)
 
 	if (kept->height == p->height) {
 		if (add_events(p, kept))
-			forget_block(kept);
+			block_events_fini(kept);
 		return ERR_OK;
 	}
-	e = read_block(call, &block, p->height);
+	e = block_events_read(call->server, &block, p->height, &call->text);
 	if (e || add_events(p, &block)) {
-		forget_block(&block);
+		block_events_fini(&block);
 		return e;
 	}
-	forget_block(kept);
+	block_events_fini(kept);
 	*kept = block;
 	return ERR_OK;
 }

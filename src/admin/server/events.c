@@ -8,6 +8,7 @@
 
 #include "admin/json/election_json.h"
 #include "admin/json/json.h"
+#include "admin/json/writer.h"
 #include "admin/schema/unknown_name.h"
 #include "base/arena.h"
 #include "base/clock.h"
@@ -296,22 +297,21 @@ json_t *event_value(const struct admin_event *e)
 	return o;
 }
 
-static char *event_text(const struct admin_event *event)
+static void write_event(struct json_writer *w, const struct admin_event *event)
 {
 	json_t *value = event_value(event);
-	char *text = json_dumps(value, JSON_COMPACT);
 
+	json_write(w, value);
 	json_decref(value);
-	return text;
 }
 
 /* One notification. The connection may be closing or dead afterwards, its
  * subscriptions gone: look no further. */
 static void notify(struct admin_conn *c, struct subscription *sub,
-		   const char *text)
+		   const struct json_writer *text)
 {
 	char head[160];
-	size_t size = strlen(text);
+	size_t size = text->size;
 	char *line;
 	int n = snprintf(head, sizeof(head),
 			 "{\"jsonrpc\":\"2.0\",\"method\":\"event\",\"params\":"
@@ -319,9 +319,9 @@ static void notify(struct admin_conn *c, struct subscription *sub,
 			 ",\"event\":",
 			 sub->id, ++sub->seq);
 
-	line = mem_alloc((size_t)n + size + 3);
+	line = mem_take((size_t)n + size + 3);
 	memcpy(line, head, (size_t)n);
-	memcpy(line + n, text, size);
+	memcpy(line + n, text->data, size);
 	memcpy(line + (size_t)n + size, "}}\n", 3);
 	conn_write(c, line, (size_t)n + size + 3);
 	free(line);
@@ -359,7 +359,8 @@ bool admin_has_subscribers(const struct admin_server *server)
 static void broadcast(struct admin_server *s, const struct admin_event *event,
 		      uint64_t height)
 {
-	char *text = NULL; /* Made for the first who wants it. */
+	/* Written for the first subscription that wants it. */
+	struct json_writer text = {NULL, 0, 0};
 
 	for (struct admin_conn *c = s->conns; c; c = c->next) {
 		struct subscription *sub = c->subscriptions, *next;
@@ -368,13 +369,12 @@ static void broadcast(struct admin_server *s, const struct admin_event *event,
 			next = sub->next;
 			if (!is_due(sub, event, height))
 				continue;
-			if (!text)
-				text = event_text(event);
-			if (text)
-				notify(c, sub, text);
+			if (text.size == 0)
+				write_event(&text, event);
+			notify(c, sub, &text);
 		}
 	}
-	free(text);
+	free(text.data);
 }
 
 void admin_publish_block(struct admin_server *server, uint64_t height,
@@ -427,23 +427,10 @@ uint64_t events_resume_height(const struct admin_conn *c)
 
 /* --- Past blocks --- */
 
-struct replay {
-	struct admin_conn *conn;
-	struct subscription *sub;
-};
-
-static void replay_event(void *arg, const struct admin_event *event)
+static void end_block(struct replayed_block *r)
 {
-	struct replay *r = arg;
-	char *text;
-
-	if (r->conn->closing || r->conn->dead ||
-	    !is_due(r->sub, event, r->sub->next_height))
-		return;
-	text = event_text(event);
-	if (text)
-		notify(r->conn, r->sub, text);
-	free(text);
+	block_events_fini(&r->block);
+	*r = (struct replayed_block){0};
 }
 
 static void drop(struct admin_conn *c, struct subscription *sub)
@@ -453,40 +440,62 @@ static void drop(struct admin_conn *c, struct subscription *sub)
 	while (*at != sub)
 		at = &(*at)->next;
 	*at = sub->next;
+	if (c->server->replayed.sub == sub)
+		end_block(&c->server->replayed);
 	c->subscription_count--;
 	c->server->subscriptions--;
 	free(sub);
 }
 
-/* Feed one block; then the subscription may have ended, or its connection. */
-static void replay_block(struct admin_conn *c, struct subscription *sub)
+/* Read the subscription's next block into s->replayed. After an error, the
+ * subscription has ended, and possibly its connection. */
+static void begin_block(struct admin_conn *c, struct subscription *sub)
 {
 	struct admin_server *s = c->server;
-	struct replay r = {c, sub};
-	const struct admin_need need = {.kind = ADMIN_NEED_BLOCK,
-					.height = sub->next_height};
 	struct err_text text = {
 		"this node does not have the events of that block"};
-	struct admin_fetched got;
 	char line[1024];
-	enum err e = older_fetch(s, &got, &need, &text);
+	const enum err e = block_events_read(s, &s->replayed.block,
+					     sub->next_height, &text);
 
-	if (e == ERR_BUSY) {
-		sub->rests_until = s->older.resumed + 1;
+	if (!e) {
+		s->replayed.conn = c;
+		s->replayed.sub = sub;
 		return;
 	}
-	if (!e)
-		e = s->backend->events_at(s->ctx, sub->next_height,
-					  replay_event, &r);
-	if (c->closing || c->dead)
-		return;
-	if (!e) {
-		go_on(sub);
+	end_block(&s->replayed);
+	if (e == ERR_BUSY) {
+		sub->rests_until = s->older.resumed + 1;
 		return;
 	}
 	drop(c, sub);
 	conn_write(c, line,
 		   rpc_error_line(line, sizeof(line), e, text.text, 0));
+}
+
+/* Send events until the block or the time ends. A notification can close the
+ * connection, which ends the block too. */
+static void continue_block(struct replayed_block *r, uint64_t until_us)
+{
+	struct json_writer text = {NULL, 0, 0};
+
+	while (r->sub && r->next < r->block.events.count) {
+		const struct admin_event event =
+			block_events_at(&r->block, r->next++);
+
+		if (!is_due(r->sub, &event, r->sub->next_height))
+			continue;
+		text.size = 0;
+		write_event(&text, &event);
+		notify(r->conn, r->sub, &text);
+		if (clock_mono_us() >= until_us)
+			break;
+	}
+	free(text.data);
+	if (r->sub && r->next == r->block.events.count) {
+		go_on(r->sub);
+		end_block(r);
+	}
 }
 
 /* It has past blocks to be told, and its reader takes them. */
@@ -531,11 +540,14 @@ static void on_replay(struct ev_loop *loop, ev_timer *w, int events)
 	(void)loop;
 	(void)events;
 	for (unsigned n = 0; n < BLOCKS_A_TURN; n++) {
-		sub = next_hungry(s, &c);
-		if (!sub)
-			return;
-		s->fed = sub->id;
-		replay_block(c, sub);
+		if (!s->replayed.sub) {
+			sub = next_hungry(s, &c);
+			if (!sub)
+				return;
+			s->fed = sub->id;
+			begin_block(c, sub);
+		}
+		continue_block(&s->replayed, until_us);
 		if (clock_mono_us() >= until_us)
 			break;
 	}
@@ -557,6 +569,7 @@ void events_init(struct admin_server *server)
 void events_fini(struct admin_server *server)
 {
 	ev_timer_stop(server->loop, &server->replay);
+	end_block(&server->replayed);
 }
 
 void events_forget(struct admin_conn *c)

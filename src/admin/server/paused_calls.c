@@ -30,12 +30,12 @@ static void forget(struct admin_server *s, struct paused_call *p)
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 {
 	struct paused_call *p = w->data;
-	struct rpc_call call = {
-		.server = p->server, .params = p->params, .has_paused = true};
+	struct rpc_call call = {.server = p->server, .params = p->params};
 
 	(void)loop;
 	(void)events;
-	call_repeat(&call, p->method, p->ticket);
+	if (!call_repeat(&call, p->method, p->ticket))
+		older_add(&call, p->method, p->ticket);
 	forget(p->server, p);
 }
 
@@ -45,7 +45,7 @@ bool call_pause(struct rpc_call *call, enum rpc_method_id method, uint32_t ms)
 	struct paused_call *p;
 	uint64_t ticket;
 
-	if (call->has_paused || s->paused_count == PAUSED_MAX ||
+	if (call->is_repeated || s->paused_count == PAUSED_MAX ||
 	    call_later(call, TIMEOUT_MS, &ticket))
 		return false;
 	p = mem_alloc(sizeof(*p));

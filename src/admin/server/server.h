@@ -125,6 +125,16 @@ struct granted_keys {
 	ev_timer timer;
 };
 
+/* The past block that one subscription is receiving. A large block takes
+ * several iterations of the event loop. Meanwhile the connection's requests
+ * wait, because a response shows a client that the block is complete. */
+struct replayed_block {
+	struct admin_conn *conn;
+	struct subscription *sub; /* NULL: no block is being sent */
+	struct block_events block;
+	size_t next; /* index of the next event */
+};
+
 struct admin_server {
 	struct ev_loop *loop;
 	const struct admin_backend *backend;
@@ -136,6 +146,7 @@ struct admin_server {
 	struct granted_keys granted;
 	struct hidden_list hidden;
 	struct block_events paged_live, paged_past;
+	struct replayed_block replayed;
 	uid_t owner;
 	gid_t group;
 	bool has_group;
@@ -181,11 +192,11 @@ struct rpc_call {
 	const struct rpc_method *method;
 	const json_t *params; /* an object of checked kinds */
 	struct rpc_id id;
-	json_t *result;	 /* set by the handler; stolen */
-	bool later;	 /* the answer comes from elsewhere */
-	bool fetching;	 /* it failed for now, and is made again */
-	bool unstored;	 /* it is void, whatever the handler returns */
-	bool has_paused; /* see paused_calls.h */
+	json_t *result;	  /* set by the handler; stolen */
+	bool later;	  /* the answer comes from elsewhere */
+	bool fetching;	  /* it failed for now, and is made again */
+	bool unstored;	  /* it is void, whatever the handler returns */
+	bool is_repeated; /* after it was paused or deferred */
 	/* Why a record for the result could not be read. The call then fails
 	 * with this error, whatever the handler returns. */
 	enum err unread;
@@ -285,6 +296,9 @@ enum err older_unstored(struct err_text *text);
 /* ERR_BUSY: too many wait. */
 enum err older_put_off(struct rpc_call *call,
 		       enum rpc_method_id method) MUST_USE;
+/* The same for a repeated call, which has its ticket already. */
+void older_add(const struct rpc_call *call, enum rpc_method_id method,
+	       uint64_t ticket);
 /* Refuse it once it is known whether it is final in an older block. False: the
  * caller has to answer. */
 bool older_take_replay(struct admin_server *s, uint64_t ticket,
@@ -301,6 +315,13 @@ const char *public_context(struct err_text *out, enum err code,
 			   const char *text);
 void public_changed(struct admin_server *server);
 rpc_handler event_page_handler;
+/* `out` must be zeroed, and needs block_events_fini() even after an error.
+ * ERR_BUSY while the block is being fetched. */
+enum err block_events_read(const struct admin_server *s,
+			   struct block_events *out, uint64_t height,
+			   struct err_text *text) MUST_USE;
+struct admin_event block_events_at(const struct block_events *b, size_t index);
+void block_events_fini(struct block_events *b);
 void event_pages_fini(struct admin_server *server);
 
 /* --- readers.c --- */

@@ -294,11 +294,11 @@ bool call_repeat(struct rpc_call *call, enum rpc_method_id method,
 	call->id = waiting->id;
 	call->method = rpc_method(method);
 	call->work = work_timer_start();
+	call->is_repeated = true;
 	e = rpc_handle(call, method);
 	if (e)
 		json_decref(call->result);
-	/* Nothing repeats a paused call a second time. */
-	if (call->fetching && !call->has_paused) {
+	if (call->fetching) {
 		waiting->unstored = call->unstored;
 		return false;
 	}

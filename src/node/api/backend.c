@@ -20,6 +20,7 @@
 #include "node/api/events.h"
 #include "node/api/health.h"
 #include "node/api/receipts.h"
+#include "node/api/tx_reads.h"
 #include "node/archive/archive.h"
 #include "node/commit/certified_state.h"
 #include "node/commit/commit.h"
@@ -403,47 +404,33 @@ void backend_answer(void *context, uint64_t ticket,
 
 /* --- Stored blocks and transactions --- */
 
-static enum err find_result(struct store *s, const struct hash *id,
-			    struct loaded_block *b, uint32_t *index)
-{
-	uint64_t height;
-	enum err e = blockstore_find_tx(s, id, &height, index);
-
-	if (e == ERR_OK)
-		e = blockstore_load(s, b, height);
-	if (e != ERR_OK)
-		return e;
-	if (*index < b->block.result_count &&
-	    hash_equal(&b->block.results[*index].id, id))
-		return ERR_OK;
-	loaded_block_fini(b);
-	return ERR_NOT_FOUND;
-}
-
-static bool find_outcome(struct store *s, const struct hash *id,
+static bool find_outcome(struct node *n, struct store *s, const struct hash *id,
 			 struct txpool_outcome *out)
 {
-	struct loaded_block b;
+	struct block_cache *cache = tx_reads_begin(n, s);
+	const struct stored_block *b;
 	uint32_t index;
+	const bool found = !block_cache_find_tx(cache, &b, &index, id);
 
-	if (find_result(s, id, &b, &index) != ERR_OK)
-		return false;
-	memset(out, 0, sizeof(*out));
-	out->id = *id;
-	out->height = b.block.header.height;
-	out->index = index;
-	out->code = (uint32_t)b.block.results[index].code;
-	out->proposal = b.block.results[index].proposal;
-	loaded_block_fini(&b);
-	return true;
+	if (found)
+		*out = (struct txpool_outcome){
+			.id = *id,
+			.height = b->header.height,
+			.index = index,
+			.code = (uint32_t)b->results[index].code,
+			.proposal = b->results[index].proposal};
+	tx_reads_end(n, cache);
+	return found;
 }
 
 bool backend_find_final(void *context, uint64_t ticket, const struct hash *id,
 			struct txpool_outcome *out)
 {
-	/* A whole block is read for it: not for whoever forwards. */
+	struct node *n = context;
+
+	/* A whole block may be read for it: not for whoever forwards. */
 	return ticket != 0 && !forward_is_ticket(ticket) &&
-	       find_outcome(((struct node *)context)->store, id, out);
+	       find_outcome(n, n->store, id, out);
 }
 
 static enum err get_tx_location(void *ctx, const struct hash *id,
@@ -455,7 +442,7 @@ static enum err get_tx_location(void *ctx, const struct hash *id,
 
 	if (e != ERR_OK)
 		return e;
-	if (!find_outcome(shelf.store, id, &o))
+	if (!find_outcome(ctx, shelf.store, id, &o))
 		return ERR_NOT_FOUND;
 	*out = (struct admin_location){.height = o.height,
 				       .index = o.index,
@@ -477,52 +464,29 @@ static enum err each_account(void *ctx, const struct hash *from,
 				       arg);
 }
 
-/* The batch of a result, whole. */
-static enum err load_batch(struct store *s, const struct loaded_block *b,
-			   const struct tx_place *place, uint8_t **raw,
-			   size_t *size)
-{
-	struct store_key key;
-
-	if (place->batch >= b->block.ref_count)
-		return ERR_DATA_DAMAGED;
-	key = key_batch(&b->block.refs[place->batch]);
-	return blockstore_get(s, &key, raw, size);
-}
-
 static enum err get_tx_raw(void *ctx, const struct hash *id,
 			   struct admin_bytes *out)
 {
+	const struct stored_block *b;
+	const struct batch *batch;
+	struct block_cache *cache;
 	struct shelf shelf;
-	struct loaded_block b;
-	struct arena arena;
-	struct batch batch;
 	uint32_t index;
-	uint8_t *raw = NULL;
-	size_t size;
 	enum err e = archive_tx(ctx, &shelf, id, NULL);
 
-	if (e == ERR_OK)
-		e = find_result(shelf.store, id, &b, &index);
 	if (e != ERR_OK)
 		return e;
-	arena_init(&arena, CODEC_BATCH_ARENA_BYTES);
-	e = load_batch(shelf.store, &b, &b.block.results[index].place, &raw,
-		       &size);
+	cache = tx_reads_begin(ctx, shelf.store);
+	e = block_cache_find_tx(cache, &b, &index, id);
 	if (e == ERR_OK)
-		e = batch_parse(&batch, &arena, (struct bytes){raw, size},
-				NULL);
-	if (e == ERR_OK && b.block.results[index].place.index >= batch.count)
-		e = ERR_DATA_DAMAGED;
+		e = block_cache_batch_of(cache, &batch, b, index);
 	if (e == ERR_OK) {
-		struct bytes tx = batch.txs[b.block.results[index].place.index];
+		struct bytes tx = batch->txs[b->results[index].place.index];
 
 		out->data = mem_copy(tx.data, tx.size);
 		out->size = tx.size;
 	}
-	arena_fini(&arena);
-	free(raw);
-	loaded_block_fini(&b);
+	tx_reads_end(ctx, cache);
 	return e;
 }
 
@@ -913,6 +877,7 @@ const struct admin_backend NODE_BACKEND = {
 	.each_tx = each_tx,
 	.each_account = each_account,
 	.receipt = backend_receipt,
+	.try_receipt = backend_try_receipt,
 	.epoch_proof = backend_epoch_proof,
 	.checkpoint = get_checkpoint,
 	.health = get_health,

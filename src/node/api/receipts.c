@@ -2,6 +2,7 @@
 #include "node/state.h"
 
 #include "node/api/receipts.h"
+#include "node/api/tx_reads.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
@@ -14,73 +15,72 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Room for the lists of hashes of one batch and one block. */
-#define RECEIPT_ARENA_BYTES (64u * 1024u * 1024u)
-
-/* Those who have just voted all ask under the same few checkpoints. */
-#define SPANS_KEPT 4u
-
-struct receipt_spans {
-	struct outcome_list kept[SPANS_KEPT];
-	struct hash *trees[SPANS_KEPT]; /* Owned; one of each. */
-	unsigned next;			/* to be replaced */
-};
+/* For the hashes of a block's batches. */
+#define RECEIPT_ARENA_BYTES (LIMIT_BLOCK_BATCHES * sizeof(struct hash) + 4096u)
 
 struct making {
 	struct node *n;
 	struct shelf shelf;
+	struct block_cache *cache;
+	enum part_effort effort;
+	struct missing_parts missing;
 	struct receipt receipt;
 	struct arena arena;
-	struct loaded_block block;
+	const struct stored_block *block;
 	uint32_t index; /* among the block's results */
 	struct block_header headers[RECEIPT_HEADERS_MAX];
-	const struct hash *outcome_tree; /* NULL: none is kept */
-	uint8_t *batch_raw;
 	struct next_record finalization, checkpoint;
 	struct loaded_seal *seal;
 };
 
+/* A part that is too costly is added to m->missing, and *out is then NULL. */
+static enum err get_part(struct making *m, const struct block_part **out,
+			 struct part_key key)
+{
+	const enum err e = block_cache_get(m->cache, out, key, m->effort);
+
+	if (e != ERR_BUSY)
+		return e;
+	assert(m->missing.count < MISSING_PARTS_MAX);
+	m->missing.keys[m->missing.count++] = key;
+	*out = NULL;
+	return ERR_OK;
+}
+
 static enum err add_transaction(struct making *m)
 {
-	const struct tx_place place = m->block.block.results[m->index].place;
-	const struct batch_ref *ref;
-	struct store_key key;
-	struct batch batch;
-	size_t size;
-	enum err e;
+	const struct stored_block *b = m->block;
+	const struct tx_place place = b->results[m->index].place;
+	const struct block_part *part;
+	const struct batch *batch;
+	enum err e = block_cache_batch_of(m->cache, &batch, b, m->index);
 
-	if (place.batch >= m->block.block.ref_count)
-		return ERR_DATA_DAMAGED;
-	ref = &m->block.block.refs[place.batch];
-	key = key_batch(ref);
-	e = blockstore_get(m->shelf.store, &key, &m->batch_raw, &size);
 	if (e == ERR_OK)
-		e = batch_parse(&batch, &m->arena,
-				(struct bytes){m->batch_raw, size}, NULL);
-	if (e == ERR_OK)
-		e = receipt_set_batch(&m->receipt, &m->arena,
-				      &m->n->genesis_hash, &batch, place.index);
-	if (e == ERR_OK)
-		e = receipt_set_block(&m->receipt, &m->arena,
-				      m->block.block.refs,
-				      m->block.block.ref_count, place.batch);
-	return e;
+		e = get_part(m, &part,
+			     (struct part_key){PART_BATCH_TREE,
+					       b->header.height, place.batch});
+	if (e != ERR_OK || !part)
+		return e;
+	receipt_set_batch(&m->receipt, batch, part->tree, place.index);
+	return receipt_set_block(&m->receipt, &m->arena, b->refs, b->ref_count,
+				 place.batch);
 }
 
 /* Those of the blocks from its own to `last`. */
 static enum err add_headers(struct making *m, uint64_t last)
 {
-	for (uint64_t h = m->block.block.header.height; h <= last; h++) {
-		struct loaded_block b;
+	for (uint64_t h = m->block->header.height; h <= last; h++) {
+		const struct block_part *part;
 		enum err e;
 
 		if (m->receipt.header_count == RECEIPT_HEADERS_MAX)
 			return ERR_NOT_FOUND;
-		e = blockstore_load(m->shelf.store, &b, h);
+		e = block_cache_get(m->cache, &part,
+				    (struct part_key){PART_BLOCK, h, 0},
+				    PART_ANY_COST);
 		if (e != ERR_OK)
 			return e;
-		m->headers[m->receipt.header_count++] = b.block.header;
-		loaded_block_fini(&b);
+		m->headers[m->receipt.header_count++] = part->block.header;
 	}
 	return ERR_OK;
 }
@@ -91,7 +91,7 @@ static enum err close_with_seal(struct making *m)
 {
 	const struct epoch_seal *s;
 	enum err e = blockstore_load_seal(m->n->store, &m->seal,
-					  m->block.block.header.epoch);
+					  m->block->header.epoch);
 
 	if (e != ERR_OK)
 		return e == ERR_NOT_FOUND ? ERR_NOT_READY : e;
@@ -108,7 +108,7 @@ static enum err close_with_seal(struct making *m)
 
 static enum err add_finality(struct making *m)
 {
-	const struct block_header *own = &m->block.block.header;
+	const struct block_header *own = &m->block->header;
 	struct reader r;
 	enum err e = records_next(m->shelf.store, &m->finalization,
 				  key_finalization(own->height));
@@ -140,53 +140,40 @@ static enum err find_checkpoint(struct making *m, uint64_t height)
 	return reader_done(&r) ? ERR_OK : ERR_DATA_DAMAGED;
 }
 
-static enum err find_outcomes(struct making *m, const struct outcome_list **out,
-			      const struct checkpoint *c)
+/* An excerpt comes with its outcomes, because it lacks the other blocks. */
+static enum err add_excerpt_outcome(struct making *m)
 {
-	struct receipt_spans *spans = m->n->receipt_spans;
-	struct outcome_list *span;
-	unsigned at;
+	const struct outcome_list *l = m->shelf.outcomes;
+	struct hash *tree = mem_take(MERKLE_NODES(l->count) * sizeof(*tree));
 	enum err e;
 
-	if (!spans)
-		spans = m->n->receipt_spans = mem_alloc(sizeof(*spans));
-	for (unsigned i = 0; i < SPANS_KEPT; i++) {
-		*out = &spans->kept[i];
-		m->outcome_tree = spans->trees[i];
-		if (spans->kept[i].height == c->height)
-			return ERR_OK;
-	}
-	at = spans->next++ % SPANS_KEPT;
-	*out = span = &spans->kept[at];
-	free(span->list);
-	e = records_outcomes(m->shelf.store, span, c, NULL);
-	if (e) {
-		span->height = 0;
-		return e;
-	}
-	m->outcome_tree = spans->trees[at] =
-		mem_resize(spans->trees[at],
-			   MERKLE_NODES(span->count) * sizeof(struct hash));
-	receipt_outcome_tree(spans->trees[at], span->list, span->count);
-	return ERR_OK;
+	receipt_outcome_tree(tree, l->list, l->count);
+	e = receipt_set_outcome(&m->receipt, m->block->header.height, l->list,
+				l->count, tree);
+	free(tree);
+	return e;
 }
 
-void receipts_close(struct node *n)
+static enum err add_stored_outcome(struct making *m, const struct checkpoint *c)
 {
-	for (unsigned i = 0; n->receipt_spans && i < SPANS_KEPT; i++) {
-		free(n->receipt_spans->kept[i].list);
-		free(n->receipt_spans->trees[i]);
-	}
-	free(n->receipt_spans);
-	n->receipt_spans = NULL;
+	const struct block_part *part;
+	const enum err e = get_part(
+		m, &part,
+		(struct part_key){PART_OUTCOMES, c->height, c->previous});
+
+	if (e != ERR_OK || !part)
+		return e;
+	return receipt_set_outcome(&m->receipt, m->block->header.height,
+				   part->outcomes, part->outcome_count,
+				   part->tree);
 }
 
 /* The outcome part, when a certificate covers the block already. A node that
  * lacks a certificate of that very span leaves it out. */
 static enum err add_outcome(struct making *m)
 {
-	uint64_t height = m->block.block.header.height;
-	const struct outcome_list *outcomes = m->shelf.outcomes;
+	uint64_t height = m->block->header.height;
+	const struct block_part *results;
 	const struct checkpoint *c;
 	enum err e = find_checkpoint(m, height);
 
@@ -195,14 +182,15 @@ static enum err add_outcome(struct making *m)
 	c = &m->receipt.checkpoint.checkpoint;
 	if (c->previous >= height)
 		return ERR_OK;
-	if (!outcomes)
-		e = find_outcomes(m, &outcomes, c);
-	if (e == ERR_OK)
-		e = receipt_set_outcome(&m->receipt, &m->arena,
-					&m->block.block.results[m->index].id,
-					&m->block.block, outcomes->list,
-					outcomes->count, m->outcome_tree);
-	return e;
+	e = get_part(m, &results,
+		     (struct part_key){PART_RESULTS_TREE, height, 0});
+	if (e != ERR_OK)
+		return e;
+	if (results)
+		receipt_set_result(&m->receipt, m->block, results->tree,
+				   m->index);
+	return m->shelf.outcomes ? add_excerpt_outcome(m)
+				 : add_stored_outcome(m, c);
 }
 
 static enum err encode(struct making *m, struct admin_bytes *out)
@@ -220,48 +208,64 @@ static enum err encode(struct making *m, struct admin_bytes *out)
 	return ERR_OK;
 }
 
-enum err backend_receipt(void *ctx, const struct hash *id,
+static enum err assemble(struct making *m, const struct hash *id,
 			 struct admin_bytes *out)
 {
-	struct making *m;
-	uint64_t height;
-	uint32_t index;
-	struct node *n = ctx;
-	struct shelf shelf;
-	enum err e = archive_tx(n, &shelf, id, NULL);
+	enum err e = block_cache_find_tx(m->cache, &m->block, &m->index, id);
 
 	if (e == ERR_OK)
-		e = blockstore_find_tx(shelf.store, id, &height, &index);
-	if (e != ERR_OK)
-		return e;
-	m = mem_alloc(sizeof(*m));
-	m->n = n;
-	m->index = index;
-	m->shelf = shelf;
-	e = blockstore_load(shelf.store, &m->block, height);
-	if (e != ERR_OK) {
-		free(m);
-		return e;
-	}
-	arena_init(&m->arena, RECEIPT_ARENA_BYTES);
-	e = index < m->block.block.result_count &&
-			    hash_equal(&m->block.block.results[index].id, id)
-		    ? add_transaction(m)
-		    : ERR_NOT_FOUND;
+		e = add_transaction(m);
 	if (e == ERR_OK)
 		e = add_finality(m);
 	if (e == ERR_OK)
 		e = add_outcome(m);
-	if (e == ERR_OK)
-		e = encode(m, out);
-	loaded_block_fini(&m->block);
+	if (e != ERR_OK)
+		return e;
+	if (m->missing.count == 0)
+		return encode(m, out);
+	tx_reads_order(m->n, id, &m->missing);
+	return ERR_BUSY;
+}
+
+static enum err make(struct node *n, const struct hash *id,
+		     enum part_effort effort, struct admin_bytes *out)
+{
+	struct making *m;
+	struct shelf shelf;
+	enum err e = archive_tx(n, &shelf, id, NULL);
+
+	if (e != ERR_OK)
+		return e;
+	m = mem_alloc(sizeof(*m));
+	m->n = n;
+	m->shelf = shelf;
+	m->cache = tx_reads_begin(n, shelf.store);
+	/* An excerpt would not outlive a job. */
+	m->effort = shelf.store == n->store ? effort : PART_ANY_COST;
+	arena_init(&m->arena, RECEIPT_ARENA_BYTES);
+	e = assemble(m, id, out);
+	tx_reads_end(n, m->cache);
 	arena_fini(&m->arena);
-	free(m->batch_raw);
 	free(m->finalization.data);
 	free(m->checkpoint.data);
 	free(m->seal);
 	free(m);
 	return e;
+}
+
+enum err backend_receipt(void *ctx, const struct hash *id,
+			 struct admin_bytes *out)
+{
+	return make(ctx, id, PART_ANY_COST, out);
+}
+
+enum err backend_try_receipt(void *ctx, const struct hash *id,
+			     struct admin_bytes *out)
+{
+	enum part_effort effort;
+	const enum err e = tx_reads_effort(ctx, id, &effort);
+
+	return e ? e : make(ctx, id, effort, out);
 }
 
 enum err backend_epoch_proof(void *ctx, uint32_t epoch, struct admin_bytes *out)

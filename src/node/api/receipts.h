@@ -6,7 +6,8 @@
 
 struct node;
 
-void receipts_close(struct node *n);
+enum err backend_try_receipt(void *ctx, const struct hash *id,
+			     struct admin_bytes *out);
 enum err backend_receipt(void *ctx, const struct hash *id,
 			 struct admin_bytes *out) MUST_USE;
 enum err backend_epoch_proof(void *ctx, uint32_t epoch,

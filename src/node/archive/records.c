@@ -43,6 +43,13 @@ static struct receipt_outcome *next_outcome(struct outcome_list *l)
 enum err records_outcomes(struct store *s, struct outcome_list *out,
 			  const struct checkpoint *c, const atomic_bool *stop)
 {
+	return records_outcomes_within(s, out, c, stop, SIZE_MAX);
+}
+
+enum err records_outcomes_within(struct store *s, struct outcome_list *out,
+				 const struct checkpoint *c,
+				 const atomic_bool *stop, size_t bytes_max)
+{
 	*out = (struct outcome_list){0};
 	for (uint64_t h = c->previous + 1; h <= c->height; h++) {
 		struct receipt_outcome *o = next_outcome(out);
@@ -52,6 +59,11 @@ enum err records_outcomes(struct store *s, struct outcome_list *out,
 
 		if (e)
 			return e;
+		out->read_bytes += stored_block_size(&b.block);
+		if (out->read_bytes > bytes_max) {
+			loaded_block_fini(&b);
+			return ERR_TOO_LARGE;
+		}
 		if (b.block.result_count > 0) {
 			o->height = h;
 			stored_results_root(&o->results_root, &b.block);
@@ -64,7 +76,6 @@ enum err records_outcomes(struct store *s, struct outcome_list *out,
 			h = end;
 		}
 		out->read_blocks++;
-		out->read_bytes += stored_block_size(&b.block);
 		loaded_block_fini(&b);
 	}
 	out->height = c->height;

@@ -32,6 +32,11 @@ struct outcome_list {
 enum err records_outcomes(struct store *s, struct outcome_list *out,
 			  const struct checkpoint *c,
 			  const atomic_bool *stop) MUST_USE;
+/* The same, but ERR_TOO_LARGE once the blocks exceed `bytes_max`. */
+enum err records_outcomes_within(struct store *s, struct outcome_list *out,
+				 const struct checkpoint *c,
+				 const atomic_bool *stop,
+				 size_t bytes_max) MUST_USE;
 
 /* The digest of these blocks' results and events, SPEC archive 4; adds what was
  * read to *bytes. Those of blockstore_get, and ERR_TOO_LARGE. */

@@ -96,6 +96,29 @@ static void a_subscription_goes_on_behind_an_event_of_a_block(void **state)
 	admin_client_close(&c);
 }
 
+static void a_large_block_is_sent_in_slices_before_any_response(void **state)
+{
+	struct fake *f = *state;
+	struct admin_client *c = connect_to(f, f->path);
+	struct admin_client *leaving = connect_to(f, f->path);
+	uint64_t seq = 0;
+
+	f->more_ballots = 20000;
+	subscribe(f, c, "\"from_height\":10");
+	expect_event(f, c, ++seq, "block", 10);
+	assert_non_null(f->server->replayed.sub);
+	say(c, "{\"jsonrpc\":\"2.0\",\"id\":2,\"method\":\"none\"}\n");
+	for (uint32_t i = 0; i <= f->more_ballots; i++)
+		expect_event(f, c, ++seq, "ballot", 10);
+	expect_error(f, c, ERR_RPC_METHOD);
+	admin_client_close(&c);
+	subscribe(f, leaving, "\"from_height\":10");
+	expect_event(f, leaving, 1, "block", 10);
+	admin_client_close(&leaving);
+	turn(f, 5);
+	assert_null(f->server->replayed.sub);
+}
+
 static void a_block_whose_events_come_later_is_no_gap(void **state)
 {
 	struct fake *f = *state;
@@ -267,6 +290,7 @@ TEST_SUITE(test_admin_events)
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 		TEST(past_and_live_events_join_without_a_gap),
 		TEST(a_subscription_goes_on_behind_an_event_of_a_block),
+		TEST(a_large_block_is_sent_in_slices_before_any_response),
 		TEST(a_block_whose_events_come_later_is_no_gap),
 		TEST(types_choose_and_unsubscribing_ends),
 		TEST(an_alert_says_null_of_what_it_has_not),

@@ -316,6 +316,7 @@ static void a_receipt_made_from_stored_parts_is_the_same(void **state)
 				     .results = results,
 				     .result_count = TXS};
 	struct receipt_outcome outcomes[2] = {{.height = 17}, {.height = 20}};
+	struct hash tree[MERKLE_NODES(TXS)];
 	struct bytes want;
 	struct bytes got;
 
@@ -334,12 +335,8 @@ static void a_receipt_made_from_stored_parts_is_the_same(void **state)
 	stored_results_root(&outcomes[1].results_root, &block);
 	memset(&made.in_batch, 0, sizeof(made.in_batch));
 	memset(&made.in_block, 0, sizeof(made.in_block));
-	assert_int_equal(
-		receipt_set_batch(&made, &h->arena, &h->genesis, &batch, TXS),
-		ERR_NOT_FOUND);
-	assert_int_equal(
-		receipt_set_batch(&made, &h->arena, &h->genesis, &batch, 3),
-		ERR_OK);
+	assert_int_equal(receipt_batch_tree(tree, &h->genesis, &batch), ERR_OK);
+	receipt_set_batch(&made, &batch, tree, 3);
 	assert_int_equal(receipt_set_block(&made, &h->arena, refs, 3, 3),
 			 ERR_NOT_FOUND);
 	assert_int_equal(receipt_set_block(&made, &h->arena, refs, 3, 2),
@@ -352,25 +349,17 @@ static void a_receipt_made_from_stored_parts_is_the_same(void **state)
 	assert_int_equal(want.size, got.size);
 	assert_memory_equal(want.data, got.data, got.size);
 	seal_outcomes(h, &made, outcomes, 2);
-	assert_int_equal(receipt_set_outcome(&made, &h->arena, &h->ids[3],
-					     &block, outcomes, 2, NULL),
+	receipt_results_tree(tree, &block);
+	receipt_set_result(&made, &block, tree, 3);
+	receipt_outcome_tree(tree, outcomes, 2);
+	assert_int_equal(receipt_set_outcome(&made, 20, outcomes, 2, tree),
 			 ERR_OK);
 	assert_int_equal(verify_made(h, &made), ERR_OK);
 	assert_int_equal(made.code, ERR_NOT_VOTING);
-	assert_int_equal(receipt_set_outcome(&made, &h->arena, &h->genesis,
-					     &block, outcomes, 2, NULL),
-			 ERR_NOT_FOUND);
-	assert_int_equal(receipt_set_outcome(&made, &h->arena, &h->ids[3],
-					     &block, outcomes, 1, NULL),
+	assert_int_equal(receipt_set_outcome(&made, 20, outcomes, 1, tree),
 			 ERR_NOT_FOUND);
 	h->arena.limit = h->arena.used;
-	assert_int_equal(
-		receipt_set_batch(&made, &h->arena, &h->genesis, &batch, 3),
-		ERR_NO_MEMORY);
 	assert_int_equal(receipt_set_block(&made, &h->arena, refs, 3, 2),
-			 ERR_NO_MEMORY);
-	assert_int_equal(receipt_set_outcome(&made, &h->arena, &h->ids[3],
-					     &block, outcomes, 2, NULL),
 			 ERR_NO_MEMORY);
 	history_free(h);
 }

@@ -60,14 +60,13 @@ static enum err fake_events_at(void *ctx, uint64_t height,
 {
 	struct admin_event e = {.type = ADMIN_EVENT_BLOCK, .height = height};
 
-	(void)ctx;
 	if (height < 5)
 		return ERR_NOT_FOUND;
 	sink(arg, &e);
 	e.type = ADMIN_EVENT_BALLOT;
 	e.choice = CHOICE_FOR;
-	e.position = 1;
-	sink(arg, &e);
+	while (e.position++ <= ((struct fake *)ctx)->more_ballots)
+		sink(arg, &e);
 	return ERR_OK;
 }
 

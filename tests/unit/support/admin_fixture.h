@@ -35,6 +35,7 @@ struct fake {
 	size_t tx_size;
 	int stops;
 	bool lacks_blocks;
+	uint32_t more_ballots; /* events in each past block, beyond two */
 	uint64_t busy_ms; /* if set, submissions are refused after this time */
 	int audits;
 	struct admin_audit audit;
