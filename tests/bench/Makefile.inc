@@ -60,6 +60,10 @@ check_PROGRAMS += tests/bench/election-state
 tests_bench_election_state_SOURCES = tests/bench/election_state.c
 tests_bench_election_state_LDADD = $(tests_bench_lists_LDADD)
 
+EXTRA_DIST += tests/bench/interfaces tests/bench/loop_pause.c
+check_DATA += tests/bench/loop_pause.so
+CLEANFILES += tests/bench/loop_pause.so
+
 # make bench, or make bench FIGURES="limit idle"
 .PHONY: bench
 bench: all tests/bench/bench_governance$(EXEEXT) \
@@ -69,6 +73,6 @@ bench: all tests/bench/bench_governance$(EXEEXT) \
 	tests/bench/delay-proxy$(EXEEXT) tests/bench/scale$(EXEEXT) \
 	tests/bench/marking$(EXEEXT) tests/bench/hidden-proofs$(EXEEXT) \
 	tests/bench/election-state$(EXEEXT) nodesim$(EXEEXT) \
-	tests/bench/holder-requests$(EXEEXT) \
+	tests/bench/holder-requests$(EXEEXT) tests/bench/loop_pause.so \
 	tests/bench/counting$(EXEEXT) tests/daemon/programs/clockstep.so
 	$(srcdir)/tests/bench/run $(builddir) $(FIGURES)

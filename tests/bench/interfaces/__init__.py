@@ -1,0 +1,1 @@
+"""A benchmark of every reading interface. README.md in the parent directory has its method."""
