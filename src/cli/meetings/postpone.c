@@ -562,14 +562,14 @@ static void advise_others(const struct postponing *x)
 	if (option_of(x, "only-elections"))
 		fputs(" --only-elections", out);
 	(void)fclose(out);
-	cli_note(
-		x->cli,
-		"meeting #%u keeps its date until %s have run `bcai-gov "
-		"meeting %s %u%s`; the new notice then needs as many approvals",
-		x->number,
-		show_some(json_get_number(x->meeting, "conveners_needed"),
-			  "convener"),
-		x->is_cancellation ? "cancel" : "postpone", x->number, options);
+	cli_note(x->cli,
+		 "meeting #%u keeps its date until %s have run `bcai-gov "
+		 "meeting postpone %u%s`; the new notice then needs as many "
+		 "approvals",
+		 x->number,
+		 show_some(json_get_number(x->meeting, "conveners_needed"),
+			   "convener"),
+		 x->number, options);
 	free(options);
 }
 
@@ -636,6 +636,26 @@ static int report(struct postponing *x)
 	return cli_emit(cli, json_incref(x->sent), cli_show_sent);
 }
 
+/* Conveners who each run `meeting cancel` once would leave the new notice
+ * unapproved, and the election would open on the old date. */
+static int refuse_shared_cancellation(const struct postponing *x)
+{
+	struct err_text text;
+	char hint[ERR_TEXT_BYTES];
+
+	err_set(&text, ERR_WRONG_STATE,
+		"an election with candidates cannot be cancelled; the "
+		"conveners must postpone it, at the latest to %s",
+		show_time(json_get_number(
+			json_object_get(x->outlook, "postponement"),
+			"latest_ms")));
+	(void)snprintf(hint, sizeof(hint),
+		       "to cancel the other items, run `bcai-gov meeting "
+		       "postpone %u --only-elections --from DATE`",
+		       x->number);
+	return cli_fail_with(x->cli, ERR_WRONG_STATE, text.text, hint);
+}
+
 static int postpone(struct postponing *x)
 {
 	struct cli *cli = x->cli;
@@ -645,6 +665,9 @@ static int postpone(struct postponing *x)
 		failed = refresh(x);
 	if (!failed)
 		failed = read_outlook(x, false);
+	if (!failed && x->is_cancellation && !x->next &&
+	    json_get_number(x->meeting, "conveners_needed") > 1)
+		return refuse_shared_cancellation(x);
 	if (!failed && !x->next)
 		outlook_show_limits(cli, x->outlook);
 	if (!failed)

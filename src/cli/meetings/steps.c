@@ -174,10 +174,10 @@ STEP_COMMAND(
 	.details = "The author can cancel a planned meeting. After the notice, "
 		   "as many conveners must agree as for the call. An election "
 		   "with candidates cannot be cancelled, so the command "
-		   "postpones it to the last permitted day; each convener "
-		   "repeats the command to approve that notice. If no "
-		   "permitted date remains, the election opens on the old "
-		   "date.");
+		   "postpones it to the last permitted day. If several "
+		   "conveners must agree, it refuses instead; use \"meeting "
+		   "postpone --only-elections\". If no permitted date remains, "
+		   "the election opens on the old date.");
 
 STEP_COMMAND(MEETING_CHAIR, 2, .words = "meeting chair",
 	     .arguments = "MEETING MEMBER",

@@ -143,13 +143,13 @@ def test_conveners_who_cancel_postpone_the_election(context: Context) -> None:
         club.run("office", "stand", "Board", "--as", "cho")
         mail()
         cancel = "meeting", "cancel", "1", "--as"
-        refuses(club.node.cli, [((*cancel, "ana", "--nonce", "9"), USAGE, "several transactions")])
-        club.expect_text((*cancel, "ana"), "keeps its date until 2 conveners have run `bcai-gov meeting cancel 1`")
+        refuses(club.node.cli, [((*cancel, "ana", "--nonce", "9"), USAGE, "several transactions"),
+                                ((*cancel, "ana"), REFUSED, "the conveners must postpone it")])
+        club.expect_text((*postpone(club, 1, 80), "--only-elections"), "keeps its date until 2 conveners")
         request, = mail()
         assert request["Subject"] == "A convener asks to postpone or cancel a meeting: General meeting"
         assert f"keeps its date: {start(club, 1)}" in request.text
-        election, = club.run(*cancel, "ben")["still_open"]
-        assert election["proposal"] == 2
+        club.run(*postpone(club, 1, 80, "ben"), "--only-elections")
         club.expect_text(("meeting", "show", 1), "not yet approved", "keep the old date")
         club.run(*cancel, "ana")
     assert states(club) == ["cancelled", "announced"] and accepted(club, 3) == ["cho"]
