@@ -548,8 +548,7 @@ static enum err check_size(struct rpc_call *call, const char *text, size_t size)
 
 void rpc_line(struct admin_conn *c, const char *text, size_t size)
 {
-	struct rpc_call call = {
-		.server = c->server, .conn = c, .work = work_timer_start()};
+	struct rpc_call call = {.server = c->server, .conn = c};
 	enum rpc_method_id method = RPC_METHOD_COUNT;
 	json_t *line, *no_params;
 	rpc_handler *extra = NULL;
@@ -559,6 +558,8 @@ void rpc_line(struct admin_conn *c, const char *text, size_t size)
 	c->server->counters.requests++;
 	if (size <= LIMIT_RPC_LINE_BYTES && submit_fast(c, text, size))
 		return;
+	/* This takes two system calls, which the fast path avoids. */
+	call.work = work_timer_start();
 	call.id = (struct rpc_id){.present = true, .text = "null"};
 	e = check_size(&call, text, size);
 	if (e) {
