@@ -202,12 +202,31 @@ static enum err ldb_get(struct store *s, uint8_t **value, size_t *size,
 	return *value ? ERR_OK : ERR_NOT_FOUND;
 }
 
+/* Changes of one key keep their order, which is that of their addresses. */
+static int compare_changes(const void *left, const void *right)
+{
+	const struct bytes a = ((const struct store_change *)left)->key;
+	const struct bytes b = ((const struct store_change *)right)->key;
+	const int order = store_compare(a, b);
+
+	return order != 0 ? order : (a.data > b.data) - (a.data < b.data);
+}
+
+/* Sort by key, because consecutive insertions into LevelDB's skip list then
+ * follow nearly the same path, which stays in the CPU's cache. */
 static void add_changes(leveldb_writebatch_t *to, const struct store_batch *b)
 {
-	struct store_change c;
-	size_t offset = 0;
+	struct store_change *changes = mem_take(b->count * sizeof(*changes));
+	size_t offset = 0, count = 0;
 
-	while (store_batch_next(b, &offset, &c)) {
+	while (count < b->count &&
+	       store_batch_next(b, &offset, &changes[count]))
+		count++;
+	assert(offset == b->size);
+	qsort(changes, count, sizeof(*changes), compare_changes);
+	for (size_t i = 0; i < count; i++) {
+		const struct store_change c = changes[i];
+
 		if (c.value.data)
 			leveldb_writebatch_put(
 				to, (const char *)c.key.data, c.key.size,
@@ -216,6 +235,7 @@ static void add_changes(leveldb_writebatch_t *to, const struct store_batch *b)
 			leveldb_writebatch_delete(to, (const char *)c.key.data,
 						  c.key.size);
 	}
+	free(changes);
 }
 
 static enum err write_all(struct ldb *l,
