@@ -217,6 +217,7 @@ WEB_FILES = \
 	src/web/pages/wallet.js \
 	src/web/parts/acts.js \
 	src/web/parts/alarms.js \
+	src/web/parts/ballot-signer.js \
 	src/web/parts/ballot-status.js \
 	src/web/parts/assets.js \
 	src/web/parts/autosave.js \

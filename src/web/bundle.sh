@@ -19,7 +19,9 @@ ON_DEMAND="
 	election/index.js
 	holder/index.js
 	meeting/plan.js
+	parts/ballot-signer.js
 	parts/ballot-status.js
+	parts/old-key.js
 	parts/record-check.js
 	private/locked.js
 "

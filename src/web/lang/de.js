@@ -163,8 +163,6 @@ const phrases = {
 	"ballot.yours": "Ihre Stimme:",
 	"ballot.choiceEncrypted": "(Auswahl verschlüsselt)",
 	"ballot.byProxy": "In Vertretung abgegeben von {name}.",
-	"ballot.elsewhere": "Dieses Gerät kann Ihre Signatur nicht prüfen. Nicht Ihre Stimme? Informieren Sie Ihre Organisation.",
-	"ballot.otherKey": "Mit einer anderen Anmeldung Ihres Kontos abgegeben. Nicht Ihre Stimme? Informieren Sie Ihre Organisation.",
 	"ballot.replaced": "Ihre Stimme wurde inzwischen in einem anderen Tab oder auf einem anderen Gerät geändert.",
 	"ballot.keepReason": "Begründung beibehalten oder ändern",
 

@@ -162,8 +162,6 @@ const phrases = {
 	"ballot.yours": "You voted",
 	"ballot.choiceEncrypted": "(choice encrypted)",
 	"ballot.byProxy": "Cast by the proxy {name}.",
-	"ballot.elsewhere": "This device cannot verify your signature. Not your vote? Inform your organisation.",
-	"ballot.otherKey": "Cast with another sign-in of your account. Not your vote? Inform your organisation.",
 	"ballot.replaced": "Your vote has since been changed in another tab or on another device.",
 	"ballot.keepReason": "Keep or edit your reason",
 

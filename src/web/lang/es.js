@@ -163,8 +163,6 @@ const phrases = {
 	"ballot.yours": "Su voto:",
 	"ballot.choiceEncrypted": "(elección cifrada)",
 	"ballot.byProxy": "Emitido por su representante {name}.",
-	"ballot.elsewhere": "Este dispositivo no puede verificar su firma. ¿No es su voto? Informe a su organización.",
-	"ballot.otherKey": "Emitido con otro acceso de su cuenta. ¿No es su voto? Informe a su organización.",
 	"ballot.replaced": "Su voto se ha cambiado después en otra pestaña o en otro dispositivo.",
 	"ballot.keepReason": "Mantener o editar su motivo",
 

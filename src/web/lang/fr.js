@@ -163,8 +163,6 @@ const phrases = {
 	"ballot.yours": "Votre vote :",
 	"ballot.choiceEncrypted": "(choix chiffré)",
 	"ballot.byProxy": "Déposé par procuration par {name}.",
-	"ballot.elsewhere": "Cet appareil ne peut pas vérifier votre signature. Si ce vote n’est pas le vôtre, informez votre organisation.",
-	"ballot.otherKey": "Déposé avec un autre accès de votre compte. Si ce vote n’est pas le vôtre, informez votre organisation.",
 	"ballot.replaced": "Votre vote a depuis été modifié dans un autre onglet ou sur un autre appareil.",
 	"ballot.keepReason": "Conserver ou modifier votre motif",
 

@@ -1,14 +1,12 @@
 // The ballots that this device has cast. They are checked when the member returns, because
 // a server that was restored from a backup may have lost them. A hidden ballot is stored
 // only as its published ciphertext.
-import { castBallots } from "../protocol/receipt.js";
 import { voterOf } from "../protocol/tx.js";
 import { byId, fill } from "./dom.js";
 import { news } from "./live.js";
 import { failedImport } from "./on-demand.js";
-import { ask, session } from "./session.js";
+import { session } from "./session.js";
 import { recall, remember } from "./storage.js";
-import { proveAccepted } from "./voting.js";
 import { language } from "./words.js";
 
 /** `root` identifies the closed vote in which the ballot was last found, at `checked_ms` by this
@@ -37,24 +35,6 @@ export function votingKeys() {
 	const keys = [...new Set([session.entry?.account, ...((name && recall(name)) || [])])].filter((key) => keptBallots(key).length);
 	if (name) remember(name, keys.length ? keys : null);
 	return keys;
-}
-
-/** The signers that receipts have proven, by account, proposal and height. @type {Map<string, string>} */
-const signers = new Map();
-
-/** The key that has signed the member's ballot of that block, or undefined if no receipt proves it.
- * @param {number} proposal @param {string} height */
-export async function signerOf(proposal, height) {
-	const account = (session.me ?? session.pending ?? session.replaced)?.account;
-	const id = `${account} ${proposal} ${height}`;
-	if (!signers.has(id)) {
-		const proven = await ask("vote.get", { proposal, account, proof: false })
-			.then(({ tx }) => (tx ? proveAccepted(tx) : null))
-			.catch(() => null);
-		const ballot = proven && castBallots(proven).find((each) => each.proposal === proposal && BigInt(each.height) >= BigInt(height));
-		if (ballot) signers.set(id, ballot.account);
-	}
-	return signers.get(id);
 }
 
 /** The key and language of the last check, or "" if another check is due. */

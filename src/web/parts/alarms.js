@@ -1,7 +1,6 @@
 // Warnings shown above every page when the member faces a key replacement or an
 // exclusion, relies on a former member, or has an old key that acts.
 import { privateSite } from "../lib/access.js";
-import { loadBallotStatus } from "../lib/cast-ballots.js";
 import { confirmed } from "../lib/confirmed.js";
 import { departureOf, shownGround } from "../lib/departure.js";
 import { byId, fill, h } from "../lib/dom.js";
@@ -77,7 +76,7 @@ export async function reviewOldKey() {
 	const { client, entry, me, pending, replaced } = session;
 	const isDue = me ? me.has_old_key : !replaced && (pending || entry?.replaces);
 	if (!client || !entry || !isDue || privateSite.isLocked) fill(byId("old-key"));
-	else await loadBallotStatus().then((code) => code.showOldKeyAlerts(entry)).catch(() => null);
+	else await import("./old-key.js").then((code) => code.showOldKeyAlerts(entry)).catch(() => null);
 }
 
 // A meeting's page is not refreshed after a ballot.

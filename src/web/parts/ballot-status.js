@@ -16,7 +16,6 @@ import { button, notice, row, said } from "./basics.js";
 
 // In a script of its own, the code that the minutes share with this module would cost a returning member a request.
 export { readClosed } from "../protocol/closed-ballots.js";
-export { showOldKeyAlerts } from "./old-key.js";
 
 /** @import { Kept } from "../lib/cast-ballots.js" */
 /** @import { BallotStatus } from "../protocol/ballot-status.js" */

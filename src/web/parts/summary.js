@@ -1,6 +1,6 @@
 // Summary cards of proposals, including the member's status in each vote.
-import { keptBallots, signerOf, votingKeys, WATCH_MS } from "../lib/cast-ballots.js";
-import { fill, h } from "../lib/dom.js";
+import { keptBallots, votingKeys, WATCH_MS } from "../lib/cast-ballots.js";
+import { h } from "../lib/dom.js";
 import { earlier, moment, timeLeft } from "../lib/format.js";
 import { session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
@@ -261,11 +261,8 @@ export function openVotesNote(votes, target) {
 export function elsewhereNote({ proposal, ballot, voting_end_ms }) {
 	if (!ballot || ballot.proxy || session.client.now() >= Number(voting_end_ms) + WATCH_MS) return null;
 	if (votingKeys().flatMap(keptBallots).some((each) => each.proposal === proposal && Number(each.height) >= Number(ballot.height))) return null;
-	const note = h("p", { class: "quiet elsewhere", hidden: true });
-	signerOf(proposal, ballot.height).then((signer) => {
-		if (signer === session.entry?.account) note.toggleAttribute("data-signed", true);
-		else fill(note, t(signer ? "ballot.otherKey" : "ballot.elsewhere")).hidden = false;
-	});
+	const note = h("p", { class: "quiet", hidden: true });
+	import("./ballot-signer.js").then((code) => code.explainSigner(note, proposal, ballot.height)).catch(() => null);
 	return note;
 }
 

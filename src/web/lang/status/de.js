@@ -16,6 +16,8 @@ const phrases = {
 	"status.unsigned": "Der Server zählt stattdessen eine andere Stimme, hat aber nicht belegt, dass das Mitglied sie unterschrieben hat. Falls niemand erneut abgestimmt hat, informieren Sie bitte Ihre Organisation.",
 	"status.elsewhere": "Dieses Gerät hat keine Quittung für die spätere Stimme. Falls sie nicht von Ihnen stammt, informieren Sie Ihre Organisation.",
 	"status.rekey": "Ersetzen Sie dann Ihren Schlüssel.",
+	"status.noSignature": "Dieses Gerät kann Ihre Signatur nicht prüfen. Nicht Ihre Stimme? Informieren Sie Ihre Organisation.",
+	"status.otherKey": "Mit einer anderen Anmeldung Ihres Kontos abgegeben. Nicht Ihre Stimme? Informieren Sie Ihre Organisation.",
 	"status.signedBallots": "{signed} von {all} Stimmzetteln sind von den Abstimmenden oder ihrer Vertretung unterschrieben.",
 	"status.notProven": "Nicht bewiesen",
 	"status.gap.signatures": "Es fehlen Unterschriften, also könnten die Server Stimmen gefälscht haben. Speichern Sie das Protokoll mit der Kommandozeile neu, von einem Server mit dem ganzen Verlauf der Abstimmung.",

@@ -14,6 +14,8 @@ const phrases = {
 	"status.unsigned": "The server counts another ballot instead, but has not proven that the member signed it. If nobody voted again, please inform your organisation.",
 	"status.elsewhere": "This device has no receipt for the later ballot. If you did not cast it, inform your organisation.",
 	"status.rekey": "Then replace your key.",
+	"status.noSignature": "This device cannot verify your signature. Not your vote? Inform your organisation.",
+	"status.otherKey": "Cast with another sign-in of your account. Not your vote? Inform your organisation.",
 	"status.signedBallots": "{signed} of {all} ballots are signed by their voters or proxies.",
 	"status.notProven": "Not proven",
 	"status.gap.signatures": "Signatures are missing, so the servers could have forged votes. Save the record again with the command line, from a server that has all of the vote’s history.",

@@ -16,6 +16,8 @@ const phrases = {
 	"status.unsigned": "El servidor cuenta otro voto en su lugar, pero no ha demostrado que el miembro lo firmara. Si nadie volvió a votar, informe a su organización.",
 	"status.elsewhere": "Este dispositivo no tiene recibo del voto posterior. Si no lo emitió usted, informe a su organización.",
 	"status.rekey": "Después, sustituya su clave.",
+	"status.noSignature": "Este dispositivo no puede verificar su firma. ¿No es su voto? Informe a su organización.",
+	"status.otherKey": "Emitido con otro acceso de su cuenta. ¿No es su voto? Informe a su organización.",
 	"status.signedBallots": "{signed} de {all} papeletas están firmadas por sus votantes o representantes.",
 	"status.notProven": "No demostrado",
 	"status.gap.signatures": "Faltan firmas, así que los servidores podrían haber falsificado votos. Vuelva a guardar el acta con la línea de comandos, desde un servidor que tenga todo el historial de la votación.",

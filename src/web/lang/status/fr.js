@@ -16,6 +16,8 @@ const phrases = {
 	"status.unsigned": "Le serveur compte un autre bulletin à la place, sans avoir prouvé que le membre l’a signé. Si personne n’a revoté, veuillez informer votre organisation.",
 	"status.elsewhere": "Cet appareil n’a pas de reçu pour le bulletin ultérieur. S’il ne vient pas de vous, informez votre organisation.",
 	"status.rekey": "Remplacez ensuite votre clé.",
+	"status.noSignature": "Cet appareil ne peut pas vérifier votre signature. Si ce vote n’est pas le vôtre, informez votre organisation.",
+	"status.otherKey": "Déposé avec un autre accès de votre compte. Si ce vote n’est pas le vôtre, informez votre organisation.",
 	"status.signedBallots": "{signed} bulletins sur {all} sont signés par leurs votants ou mandataires.",
 	"status.notProven": "Non prouvé",
 	"status.gap.signatures": "Des signatures manquent, les serveurs ont donc pu falsifier des voix. Enregistrez à nouveau le procès-verbal en ligne de commande, depuis un serveur qui a tout l’historique du vote.",
