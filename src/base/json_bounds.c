@@ -37,16 +37,6 @@ static bool is_control(uint8_t byte)
 	return byte < ' ' && byte != '\t' && byte != '\n' && byte != '\r';
 }
 
-/* The number of bytes from `start` that cannot end a string or the text. */
-static size_t ordinary_run(struct bytes json, size_t start)
-{
-	size_t i = start;
-
-	while (i < json.size && json.data[i] > '"' && json.data[i] != '\\')
-		i++;
-	return i - start;
-}
-
 struct json_extent json_bounds_measure(struct bytes json)
 {
 	struct json_extent extent = {0, 0};
@@ -58,11 +48,11 @@ struct json_extent json_bounds_measure(struct bytes json)
 
 		if (byte == '"') {
 			in_string = !in_string;
-			if (in_string)
-				i += json_plain_prefix(json.data + i + 1,
-						       json.size - i - 1);
 		} else if (in_string) {
-			i += byte == '\\' ? 1 : ordinary_run(json, i + 1);
+			i += byte == '\\'
+				     ? 1
+				     : json_plain_prefix(json.data + i + 1,
+							 json.size - i - 1);
 		} else if (byte == '[' || byte == '{') {
 			extent.values++;
 			if (++depth > extent.depth)
