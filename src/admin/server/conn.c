@@ -14,8 +14,10 @@
 #include <unistd.h>
 
 /* Time for the requests of a connection that is not an operator's, or that has
- * received `busy`, in one iteration of the event loop. */
-#define SLICE_US 1500u
+ * received `busy`, in one iteration of the event loop. It also applies to an
+ * operator's reads, once their responses exceed SLICE_BYTES. */
+#define SLICE_US    1500u
+#define SLICE_BYTES (32u << 10)
 /* Connections that receive `busy` share one in so many parts of the loop's
  * time. Otherwise clients that retry immediately would starve consensus. */
 #define BUSY_TIME_PARTS	  10u
@@ -244,7 +246,8 @@ static bool take_lines(struct admin_conn *c)
 		start += size + 1;
 		c->in_scanned = start;
 		lines++;
-		if ((c->is_public || c->role != RPC_OPERATE || c->got_busy) &&
+		if ((c->is_public || c->role != RPC_OPERATE || c->got_busy ||
+		     waiting(c) > SLICE_BYTES) &&
 		    clock_mono_us() >= until_us)
 			break;
 	}

@@ -33,6 +33,7 @@ struct exchange {
 	CURL *easy;
 	char *body; /* Owned. */
 	size_t size;
+	size_t largest; /* `body` keeps its memory for the next response */
 	char failure[CURL_ERROR_SIZE];
 };
 
@@ -95,7 +96,9 @@ static size_t on_body(char *data, size_t one, size_t size, void *context)
 	(void)one;
 	if (size > ANSWER_BYTES_MAX - x->size)
 		return 0;
-	x->body = mem_grow(x->body, x->size, x->size + size);
+	x->body = mem_grow(x->body, x->largest, x->size + size);
+	if (x->largest < x->size + size)
+		x->largest = x->size + size;
 	memcpy(x->body + x->size, data, size);
 	x->size += size;
 	return size;

@@ -24,7 +24,7 @@ STATES = os.environ.get("BENCH_STATES", " ".join(states.SIZES)).split()
 # Commands that read a file, and the command that writes it.
 INPUTS = {"receipt verify": "receipt get {txs[0]} --file receipt",
           "backup verify": "backup create backup",
-          "vote report": f"tally {states.ENDED} --save-record record"}
+          "vote report": f"tally {states.ENDED} --save-record record --trust-validators"}
 
 
 class Run:

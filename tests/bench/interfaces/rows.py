@@ -31,7 +31,7 @@ ARGUMENTS = {
     "election show": f"{ELECTION}", "election export": f"{ELECTION}",
     "backup create": "backup-{unique}", "backup rotate": "backups-{unique}",
     "network export": "--peer {accounts[0]}@127.0.0.1:1 --no-self", "validators": "--history",
-    "vote report": f"{ENDED} --record record",
+    "vote report": f"{ENDED} --record record --trust-validators",
     "export postgres": "--once", "watch": "--no-names --from 1 --count {tx_count} tx"}
 
 
