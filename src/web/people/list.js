@@ -177,7 +177,9 @@ export async function peopleList(route, roster) {
 				withContacts(members, roster).map((entry) =>
 					(group === "everybody" ? !FORMER.includes(entry.state) : Boolean(belongs(entry))) && hasName(entry.label) && draw(entry)),
 			t("nothingFound"), "card lines");
-		const found = index.filter(({ entry, text }) => belongs(entry) && (fits(text) || entry.account === words[0]));
+		// Printed minutes abbreviate a key.
+		const keyStart = /^[\da-f]{6,}/.exec(words[0])?.[0];
+		const found = index.filter(({ entry, text }) => belongs(entry) && (fits(text) || (keyStart && entry.account.startsWith(keyStart))));
 		return rows(found.map(({ entry }) => entry), draw, `people ${query}`);
 	}
 	if (session.voters <= SMALL || hasKeptMembers()) await load();

@@ -15,7 +15,7 @@ RULES = ("meeting.notice_ms=0", "standard.voting_min_ms=2000", "standard.delay_m
          "register.probation_ms=0")
 VOTERS = "return [...document.querySelectorAll('#attendance li')].map((each) => each.textContent)"
 TIE = "decided by the"
-# Options with every figure of a count that lacks a majority, and whether the draw chose a candidate of the run-off.
+# For the totals of each count that lacks a majority, whether the draw chose a candidate of the run-off.
 TIES = """const { hasDecisiveTie } = await import("/election/winners.js");
 return args[0].map(([totals, hasRunOff]) => hasDecisiveTie({
     definition: { options: totals }, winners: [], withdrawn: [], unsupported: [], lacksMajority: true, hasRunOff,
@@ -58,6 +58,9 @@ def test_pages_minutes_name_everybody(context: Context) -> None:
         app.lacks(TIE)
         assert app.run("return document.querySelectorAll('.result-record .prose:empty').length") == 0
         assert app.run(TIES, [[[3, 2, 2], True], [[2, 2, 2], True], [[2, 2, 0], True], [[2, 2], False]]) == [True, True, False, False]
+
+        app.go(f"/people?search={app.text('#attendance li:last-child code')}")
+        app.wait_text("Fay Stein", "#people")
 
         app.wipe()
         app.go("/minutes/meeting/1")
