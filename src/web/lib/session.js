@@ -240,12 +240,14 @@ export async function hasAccountChanged() {
 export async function sender() {
 	const { client, entry } = session;
 	if (!entry) throw new Mistake("gate.noKey");
+	// After a lost response, the member may edit the page's form and send it again.
+	const [subject] = location.hash.split("?");
 	const key = await signingKey(client, entry);
 	return async (/** @type {Payload} */ payload, signByMs = Infinity) => {
 		// A holder waits for the attestation without a time limit.
 		const leftMs = signByMs - Date.now();
 		await tokenPower.parts?.awaitPower(payload);
-		return client.send(key, payload, { signByMs: Date.now() + leftMs });
+		return client.send(key, payload, { signByMs: Date.now() + leftMs, subject });
 	};
 }
 

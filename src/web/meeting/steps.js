@@ -139,10 +139,11 @@ export async function approvalCard(meeting) {
 	const items = await Promise.all(meeting.items.map(readProposal));
 	const { text, mayAgree } = agreement(meeting, ({ approves }) => approves);
 	async function approve() {
-		await checkPlan(meeting, items);
 		// An earlier attempt may have succeeded without a response.
 		const current = await ask("meeting.get", { meeting: meeting.meeting });
 		const isDone = current.state === "announced" || (current.state === "planned" && !agreement(current, ({ approves }) => approves).mayAgree);
+		// The notice changes the id of an election that takes over candidates.
+		if (!isDone) await checkPlan(meeting, items);
 		// The agenda of a postponement is fixed, and its old meeting may already be cancelled.
 		if (!isDone && !meeting.postponed_from)
 			for (const { proposal, title } of items) refuseBlocked(await ask("meeting.forecast", { proposal }), title);

@@ -4,11 +4,12 @@ import { fill, focusOn, h } from "../lib/dom.js";
 import { duration, fullKey, parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
-import { parameters, send, sender, session } from "../lib/session.js";
+import { ask, parameters, send, sender, session } from "../lib/session.js";
+import { isSame, UnsentInput } from "../lib/unsent.js";
 import { loadSealedPhrases } from "../lib/voting.js";
 import { locale, t, term } from "../lib/words.js";
-import { changed } from "../parts/autosave.js";
-import { fold, quiet } from "../parts/basics.js";
+import { autosave, changed, forgetInput } from "../parts/autosave.js";
+import { fold, notice, quiet } from "../parts/basics.js";
 import { depositNote } from "../parts/deposit.js";
 import { field, form, input, readText, readTime, select, submit, tick } from "../parts/form.js";
 import { confirmObstacle } from "../parts/forecast.js";
@@ -211,33 +212,48 @@ function readNewName(control, offices) {
 	return name;
 }
 
+/** The subject under which the founder's input is saved. @param {boolean} isBoard */
+const foundingSubject = (isBoard) => (isBoard ? "founding board" : "founding office");
+
+/** Whether the founder has sent the board's form, but not all of its steps. */
+export const hasUnfinishedBoard = () => Boolean(new UnsentInput(session.entry?.account, foundingSubject(true)).read()?.begun);
+
 /** The founder's form, which needs no vote. After an interruption it continues with the next holder.
  * @param {Office[]} offices @param {boolean} isBoard */
 export async function foundForm(offices, isBoard) {
 	const name = input("office", { value: isBoard && t("office.board") });
 	const { fields: [seats, length, ...others], read } = await ruleFields({ limits_marks: true, convenes: isBoard });
 	const who = new Picker(t("office.holders"), [], SEATS_MAX);
-	const fields = [
+	/** The name and rules of the last attempt, which are saved with the input. */
+	const begun = Object.assign(h("span", { "data-saved": "begun", hidden: true }), { value: /** @type {any} */ (null) });
+	const fields = h("div", "stack", [
+		begun,
 		field(t("office.name"), name),
 		seats,
 		length,
 		who,
 		quiet(t("office.founderHint")),
 		fold(t("office.rules"), quiet(t("office.foundHint")), others),
-	];
-	const done = new Set();
+	]);
+	autosave(fields, foundingSubject(isBoard));
 	return form("found", fields, submit(t(isBoard ? "office.enterBoard" : "office.create")), async () => {
-		const office = readNewName(name, offices);
+		const created = (await ask("office.list")).offices.find((each) => each.office === begun.value?.office);
+		const office = readNewName(name, created ? [] : offices);
 		const [rules, holders] = [{ office, ...read() }, who.read(0)];
+		if (created && !isSame(rules, begun.value)) {
+			forgetInput(fields);
+			return go("/offices", notice("warn message", t("office.begun")));
+		}
 		if (holders.length > rules.seats) throw new Mistake("office.fewSeats", {}, who.box);
 		const sign = await sender();
 		await who.checkNames();
-		for (const step of [{ step: "define", rules }, ...holders.map((account) => ({ step: "appoint", account }))]) {
-			const payload = { office: { name: office, ...step } };
-			if (!done.has(JSON.stringify(payload))) await confirmed(await sign(payload));
-			done.add(JSON.stringify(payload));
-		}
-		go("/offices", t("saved"));
+		begun.value = rules;
+		changed(begun);
+		if (!created) await confirmed(await sign({ office: { name: office, step: "define", rules } }));
+		for (const account of holders.filter((key) => !created?.holders.some((seat) => seat.account === key)))
+			await confirmed(await sign({ office: { name: office, step: "appoint", account } }));
+		forgetInput(fields);
+		return go("/offices", t("saved"));
 	});
 }
 

@@ -1,7 +1,7 @@
 // Invitation page: #/join/SEED/GENESIS_HASH[/NAME].
 import { h } from "../lib/dom.js";
 import { findKey, keyFor, lacksBackup, listKeys } from "../lib/keyring.js";
-import { derivedKeyFor, proofFor } from "../lib/passkey.js";
+import { derivedKeyFor, proofFor, signingKey } from "../lib/passkey.js";
 import { holdInvitation, isKey, reload } from "../lib/route.js";
 import { checkLink, findMember, session, useKey } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
@@ -64,10 +64,13 @@ async function takeOver(first, { key, proof, name }) {
 async function accept(invitation, name, withPasskey, isFirst) {
 	const { client } = session;
 	const invited = invitation.account;
-	// An attempt whose answer was lost may have succeeded.
-	for (const made of await listKeys())
-		if (made.invitation === invited && (await findMember(made.account)))
-			return welcome(invited, made);
+	// An attempt whose answer was lost may have succeeded, with the name from before an edit.
+	for (const made of await listKeys()) {
+		const member = made.invitation === invited && (await findMember(made.account));
+		if (!member) continue;
+		if ((member.name ?? "") !== name) await client.send(await signingKey(client, made), { set_name: { name } });
+		return welcome(invited, made);
+	}
 	const entry = await (withPasskey
 		? derivedKeyFor(client, name, "invitation", invited)
 		: keyFor("invitation", invited));
@@ -98,7 +101,8 @@ async function used(account) {
 async function joinForm(invitation, suggested, isFirst) {
 	const name = nameField(suggested, isFirst);
 	const fields = h("div", "stack", name.element);
-	autosave(fields, `invitation ${invitation.account}`);
+	// An interrupted attempt leaves a new key on this device.
+	autosave(fields, `invitation ${invitation.account}`, true);
 	const withPasskey = (/** @type {string} */ style) => submit(t("join.passkey"), style, "passkey");
 	const [usual, other] = (await prefersPasskey())
 		? [withPasskey("primary"), submit(t("join.without"), "")]

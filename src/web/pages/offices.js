@@ -4,7 +4,7 @@ import { h } from "../lib/dom.js";
 import { ask, askRows, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { officeCard } from "../offices/card.js";
-import { defineForm, foundForm } from "../offices/propose.js";
+import { defineForm, foundForm, hasUnfinishedBoard } from "../offices/propose.js";
 import { card, linkButton, quiet, row } from "../parts/basics.js";
 import { gate } from "../parts/gate.js";
 import { hasPowers, loadOfficePhrases } from "../parts/office-rules.js";
@@ -40,7 +40,7 @@ export default async function officesPage({ query }) {
 		.sort((a, b) => rank(a) - rank(b));
 	return [
 		heading,
-		isFounder && offices.every(({ office }) => hasPowers(office)) &&
+		isFounder && (offices.every(({ office }) => hasPowers(office)) || hasUnfinishedBoard()) &&
 			card("board", t("office.enterBoard"), await foundForm(offices, true)),
 		shown.length ? await Promise.all(shown.map((each) => officeCard(each, isFounder, acts))) : quiet(t("noneYet")),
 		session.me ? row(linkButton("/offices?define", define)) : gate(),

@@ -82,11 +82,10 @@ function placeOf(form) {
 }
 
 class Autosave extends HTMLElement {
-	account = session.entry?.account;
-
-	/** @param {HTMLElement} parent @param {string} [subject] */
-	constructor(parent, subject) {
+	/** @param {HTMLElement} parent @param {string | undefined} subject @param {string | undefined} account */
+	constructor(parent, subject, account) {
 		super();
+		this.account = account;
 		this.className = "stack";
 		this.parent = parent;
 		this.subject = subject;
@@ -138,10 +137,11 @@ customElements.define("gov-autosave", Autosave);
 /** Saves the controls in `parent`, except those within another such parent.
  * @param {HTMLElement} parent
  * @param {string} [subject] identifies the input on every page (default: the
- *	page, the nearest id and the name of the form) */
-export function autosave(parent, subject) {
+ *	page, the nearest id and the name of the form)
+ * @param {boolean} [isOfVisitor] whether it returns regardless of the key in use, in this tab only */
+export function autosave(parent, subject, isOfVisitor = false) {
 	parent.toggleAttribute("data-autosave", true);
-	parent.prepend(new Autosave(parent, subject));
+	parent.prepend(new Autosave(parent, subject, isOfVisitor ? undefined : session.entry?.account));
 }
 
 /** Deletes the saved input after it has been sent.

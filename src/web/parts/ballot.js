@@ -77,6 +77,10 @@ const LATE_RECEIPTS_MAX = 30;
 /** The subject under which a ballot's unsent input is saved. @param {Proposal} shown */
 const subjectOf = ({ proposal, id }) => `ballot ${proposal} ${id}`;
 
+/** The note that an encrypted ballot has been marked. It has no choice, only the height of the ballot that was to be replaced.
+ * @param {Proposal} shown */
+const markOf = (shown) => new UnsentInput(session.entry?.account, `marked ${subjectOf(shown)}`, true);
+
 /** @param {Choice | null} a @param {Choice | null} b */
 const isSameBallot = (a, b) =>
 	a?.choice === b?.choice && [b?.reason, HIDDEN].includes(a?.reason) && areSameMarks(a?.marks, b?.marks);
@@ -300,6 +304,7 @@ export class Ballot extends HTMLElement {
 		const element = form("vote", paper.element, bar, () => this.cast(paper.read(), member));
 		element.addEventListener("input", () => {
 			this.isUnconfirmed = true;
+			if (shown.privacy && !member) markOf(shown).write({ replaces: this.standing.ballot?.height ?? null });
 		});
 		// A browser would otherwise write the choice to its session history.
 		if (shown.privacy) element.autocomplete = "off";
@@ -332,6 +337,7 @@ export class Ballot extends HTMLElement {
 			if (member) await this.format.duties?.verifyName(member);
 			const sent = await cast(this.shown, chosen, member?.account, member ? undefined : isOvertaken);
 			forgetCast(this.shown, chosen);
+			if (!member) markOf(this.shown).forget();
 			await this.showOutcome(sent, chosen, member);
 		} catch (error) {
 			this.isLate = isRefusal(error, "not_voting");
@@ -498,6 +504,7 @@ export class Ballot extends HTMLElement {
 				(!may_vote && note) || obstacle(standing.obstacle),
 				voting || this.absence(),
 			);
+		if (voting && markOf(this.shown).read()?.replaces === (ballot?.height ?? null)) this.body.prepend(notice("info", t("ballot.notKept")));
 		this.body.append(duties?.list(this) || "");
 	}
 }

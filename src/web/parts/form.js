@@ -3,6 +3,7 @@
 import { fill, h } from "../lib/dom.js";
 import { parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
+import { session } from "../lib/session.js";
 import { autosave, forgetInput } from "./autosave.js";
 import { row } from "./basics.js";
 import { waiting } from "./outage.js";
@@ -151,7 +152,10 @@ async function run(element, status, work, value) {
 	progress(waiting());
 	try {
 		progress((await work({ value, progress, keep })) ?? null);
-		if (sent) forgetInput(element);
+		if (sent) {
+			forgetInput(element);
+			session.client?.settle();
+		}
 	} catch (error) {
 		const control = error instanceof Mistake && error.control;
 		progress(!control && problem(error));

@@ -142,14 +142,21 @@ export class Client {
 	 * also cast for its members, in the transactions that `proxied` lists.
 	 * @param {Key} key
 	 * @param {Payload} payload
-	 * @param {{nonce?: bigint | number | string, signByMs?: number}} [options] With the `nonce`
+	 * @param {{nonce?: bigint | number | string, signByMs?: number, subject?: string}} [options] With the `nonce`
 	 *   of a `timeout`, any client can safely repeat the payload. After `signByMs` on this
-	 *   device's clock, nothing new is signed.
+	 *   device's clock, nothing new is signed. Payments and proposals with the same `subject`, such as
+	 *   the name of a form, are versions of one request until `settle`: at most one of them is executed.
 	 */
-	async send(key, payload, { nonce, signByMs } = {}) {
+	async send(key, payload, { nonce, signByMs, subject } = {}) {
 		const sender = this.senders.get(key.account) ?? new Sender(this, key);
 		this.senders.set(key.account, sender);
-		return sender.send(payload, nonce === undefined ? nonce : BigInt(nonce), signByMs);
+		return sender.send(payload, nonce === undefined ? nonce : BigInt(nonce), signByMs, subject);
+	}
+
+	/** Frees the subjects of the requests that have succeeded, once the user has seen the result. */
+	settle() {
+		for (const sender of this.senders.values())
+			sender.settle();
 	}
 
 	/** Fetches a proposal and checks that its id matches its text and

@@ -27,6 +27,9 @@ import { checkPayload, signTx } from "./tx.js";
  * @property {boolean} [addsUp] A second execution would add to the first.
  * @property {boolean} [isBallot]
  * @property {boolean} [isRestored] It comes from the journal.
+ * @property {string} [subject] The form that made it. It is kept until `settle`, even after its success.
+ * @property {boolean} [hasSucceeded]
+ * @property {string[]} [superseded] Those of `arrived` that are versions from before an edit.
  */
 /**
  * @typedef {object} Journal Storage for an account's pending requests.
@@ -48,6 +51,10 @@ const VERSION_WITH_IDS = 6;
 const VERSION_WITH_IDS_HASH = 8;
 // Fewer ballots keep their ids: each can then be checked without the others.
 const HASHED_BALLOTS_MIN = 8;
+
+/** @param {Payload} payload */
+const addsUp = ({ transfer, withdraw, submit, council_act, meeting }) =>
+	Boolean(transfer ?? withdraw ?? submit ?? council_act ?? meeting?.items?.length);
 
 /** @param {Payload} payload @param {number} protocol @returns {Payload} */
 function fitToVersion(payload, protocol) {
@@ -117,13 +124,18 @@ export class Sender {
 		this.leastUntilMs = 0;
 		/** The time limit for signing the request in progress. */
 		this.signByMs = Infinity;
+		/** The subject of the request in progress. @type {string | undefined} */
+		this.subject = undefined;
 	}
 
 	/** Sends transactions one at a time, in call order.
-	 * @param {Payload} payload @param {bigint} [nonce] */
-	send(payload, nonce, signByMs = Infinity) {
+	 * @param {Payload} payload @param {bigint} [nonce] @param {string} [subject] */
+	send(payload, nonce, signByMs = Infinity, subject = undefined) {
 		const sent = this.queue.then(async () => {
 			this.signByMs = signByMs;
+			// An emergency step is never refused as a repetition.
+			const isUrgent = payload.council_act || payload.submit?.type === "emergency";
+			this.subject = addsUp(payload) && !isUrgent ? subject : undefined;
 			return this.sendWithProxied(await withDefaults(this.client, payload), nonce);
 		});
 		this.queue = sent.catch(() => null);
@@ -230,7 +242,7 @@ export class Sender {
 			const found = mayBeFinal && await this.lookUp([...pending.arrived, id], pending);
 			if (!found)
 				throw refusal;
-			if (pending.isRestored && !found.result.code)
+			if ((pending.isRestored || pending.superseded?.includes(found.tx)) && !found.result.code)
 				throw alreadyExecuted(found.tx);
 			return found;
 		}
@@ -247,7 +259,9 @@ export class Sender {
 					this.spent.add(pending.signed.nonce);
 				// The refusal of a retry does not cover an earlier attempt. Even after
 				// "replay", the lookup may have reached a node that is behind.
-				if ((pending.arrived.length > 0 && !error.tx) || isRefusal(error, "timeout"))
+				// An edited request reports its own refusal, so that it can be corrected.
+				const isUnknown = pending.arrived.some((id) => !pending.superseded?.includes(id) || isRefusal(error, "replay"));
+				if ((isUnknown && !error.tx) || isRefusal(error, "timeout"))
 					throw unknownOutcome(error, pending);
 				throw error;
 			});
@@ -287,20 +301,59 @@ export class Sender {
 		this.client.journal?.save(this.key.account, saved.size > 0 ? [...saved] : null);
 	}
 
+	/** @param {string} wish */
+	forget(wish) {
+		this.pending.delete(wish);
+		this.saveJournal(wish);
+	}
+
+	settle() {
+		for (const [wish, { hasSucceeded }] of this.pending)
+			if (hasSucceeded)
+				this.forget(wish);
+	}
+
+	/** Lets an edited request take the nonce of its earlier version, so that at most one of them is executed.
+	 * Throws if that version has succeeded. @param {Payload} payload @returns {Promise<Pending | undefined>} */
+	async supersede(payload) {
+		const [wish] = [...this.pending, ...this.loadJournal()]
+			.find(([, { subject }]) => subject && subject === this.subject) ?? [];
+		const earlier = wish && this.findPending(wish);
+		if (!earlier)
+			return undefined;
+		const { arrived, signed: { id, nonce, untilMs = 0 } } = earlier;
+		const superseded = [...new Set([...arrived, id])];
+		const isValid = this.client.now() <= untilMs;
+		// The blocks of an old request may have been pruned, which must not block the form forever.
+		const found = await this.lookUp(superseded, earlier).catch((error) => {
+			if (isValid)
+				throw error;
+		});
+		const signed = isValid && !found && await this.sign(payload, false, nonce);
+		this.forget(wish);
+		if (found && !found.result.code)
+			throw alreadyExecuted(found.tx);
+		return signed ? { ...earlier, signed, arrived: [...superseded], superseded, isRestored: false } : undefined;
+	}
+
 	/** @param {string} wish @param {Pending} pending */
 	async track(wish, pending) {
 		// After "for", "against", a second "for" is a new request, not a retry.
-		for (const [other, { addsUp }] of this.pending)
-			if (!addsUp)
+		for (const [other, each] of this.pending)
+			if (!each.addsUp)
 				this.pending.delete(other);
 		this.pending.set(wish, pending);
 		this.saveJournal(wish);
 		try {
 			const sent = await this.deliver(pending);
-			this.pending.delete(wish);
+			if (pending.subject)
+				pending.hasSucceeded = true;
+			else
+				this.pending.delete(wish);
 			return sent;
 		} catch (error) {
-			if (!isRefusal(error, ...PASSING))
+			// After the refusal of an edited request, its earlier version may still be executed.
+			if (!isRefusal(error, ...PASSING) && !(pending.superseded && !Object(error).tx))
 				this.pending.delete(wish);
 			throw error;
 		} finally {
@@ -313,10 +366,9 @@ export class Sender {
 	async prepare(payload, highest, nonce) {
 		// Ballots save this request, because they can always be signed again.
 		const height = payload.vote ? undefined : await caughtUp(this.client, false);
-		const { transfer, withdraw, submit, council_act, meeting } = payload;
 		return {
 			signed: await this.sign(payload, highest, nonce), arrived: [], height,
-			addsUp: Boolean(transfer ?? withdraw ?? submit ?? council_act ?? meeting?.items?.length),
+			addsUp: addsUp(payload), subject: this.subject,
 			isBallot: Boolean(payload.vote),
 		};
 	}
@@ -335,7 +387,7 @@ export class Sender {
 
 	/** Throws unless it is harmless to sign with another nonce after `error`.
 	 * @param {any} error @param {Pending} pending @param {Payload} payload */
-	async demandHarmless(error, { signed, height = 0 }, payload) {
+	async demandHarmless(error, { signed, height = 0, superseded = [] }, payload) {
 		const { client } = this;
 		const refusal = error.cause ?? error;
 		const isUnknown = refusal !== error;
@@ -352,17 +404,15 @@ export class Sender {
 			.catch((failure) => { throw failure instanceof CheckFailed ? failure : error; });
 		if (!rival)
 			throw error;
-		const wish = checkPayload(payload);
-		this.pending.delete(wish);
-		this.saveJournal(wish);
-		if (!rival.hasFailed && mayBeSameRequest(payload, rival.payload))
+		this.forget(checkPayload(payload));
+		if (!rival.hasFailed && (superseded.includes(rival.tx) || mayBeSameRequest(payload, rival.payload)))
 			throw alreadyExecuted(rival.tx);
 	}
 
 	/** @param {Payload} payload @param {bigint} [nonce] */
 	async sendNow(payload, nonce) {
 		const wish = checkPayload(payload);
-		const earlier = this.findPending(wish);
+		const earlier = this.findPending(wish) ?? await this.supersede(payload);
 		const pending = earlier && (nonce === undefined || nonce === earlier.signed.nonce) ?
 			earlier : await this.prepare(payload, false, nonce);
 		await this.renew(pending, payload).catch((error) => {

@@ -5,6 +5,7 @@ const phrases = {
 	"office.name": "Name des Amtes",
 	"office.reserved": "Dieser Name gehört zu einem Amt mit Sonderrechten.",
 	"office.exists": "Dieses Amt gibt es schon. Um es zu ändern, öffnen Sie seine Regeln in der Liste der Ämter.",
+	"office.begun": "Das Amt wurde schon mit dem früheren Namen und den früheren Regeln angelegt. Ihre Änderungen wurden nicht gespeichert. Prüfen Sie unten die Besetzung.",
 	"office.term": "Amtszeit",
 	"office.noTerm": "Bis zur nächsten Wahl",
 	"office.groups": "Versetzt gewählte Gruppen",

@@ -3,6 +3,7 @@ const phrases = {
 	"office.name": "Name of the office",
 	"office.reserved": "This name belongs to an office with special powers.",
 	"office.exists": "This office already exists. To change it, open its rules in the list of offices.",
+	"office.begun": "The office has already been created with the earlier name and rules, so your changes were not saved. Check its holders below.",
 	"office.term": "Term of office",
 	"office.noTerm": "Until the next election",
 	"office.groups": "Staggered groups",

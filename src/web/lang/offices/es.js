@@ -5,6 +5,7 @@ const phrases = {
 	"office.name": "Nombre del cargo",
 	"office.reserved": "Este nombre pertenece a un cargo con facultades especiales.",
 	"office.exists": "Este cargo ya existe. Para cambiarlo, abra sus reglas en la lista de cargos.",
+	"office.begun": "El cargo ya se creó con el nombre y las reglas anteriores, así que sus cambios no se guardaron. Compruebe abajo sus titulares.",
 	"office.term": "Duración del mandato",
 	"office.noTerm": "Hasta la próxima elección",
 	"office.groups": "Grupos escalonados",

@@ -5,6 +5,7 @@ const phrases = {
 	"office.name": "Nom de la fonction",
 	"office.reserved": "Ce nom désigne une fonction dotée de pouvoirs particuliers.",
 	"office.exists": "Cette fonction existe déjà. Pour la modifier, ouvrez ses règles dans la liste des fonctions.",
+	"office.begun": "La fonction a déjà été créée avec le nom et les règles antérieurs : vos modifications n’ont pas été enregistrées. Vérifiez ses titulaires ci-dessous.",
 	"office.term": "Durée du mandat",
 	"office.noTerm": "Jusqu’à la prochaine élection",
 	"office.groups": "Groupes de renouvellement",

@@ -65,6 +65,7 @@ const phrases = {
 	"proxy.voteFor": "Stimmzettel von {name}",
 	"proxy.members": "Sie vertreten {count} Mitglied|Sie vertreten {count} Mitglieder",
 	"proxy.back": "Mein Stimmzettel",
+	"ballot.notKept": "Ihre Auswahl wurde nicht behalten. Wählen Sie erneut.",
 	"proxy.cast": "In Vertretung abgeben",
 	"proxy.vote": "Stimmzettel öffnen",
 	"proxy.other": "Andere Wahl",

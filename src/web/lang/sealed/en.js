@@ -63,6 +63,7 @@ const phrases = {
 	"proxy.voteFor": "Ballot of {name}",
 	"proxy.members": "You represent {count} member|You represent {count} members",
 	"proxy.back": "My own ballot",
+	"ballot.notKept": "Your choice was not kept. Choose again.",
 	"proxy.cast": "Cast their vote",
 	"proxy.vote": "Open their ballot",
 	"proxy.other": "Another choice",

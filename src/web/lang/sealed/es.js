@@ -65,6 +65,7 @@ const phrases = {
 	"proxy.voteFor": "Papeleta de {name}",
 	"proxy.members": "Representa a {count} miembro|Representa a {count} miembros",
 	"proxy.back": "Mi papeleta",
+	"ballot.notKept": "Su elección no se conservó. Elija de nuevo.",
 	"proxy.cast": "Votar en su nombre",
 	"proxy.vote": "Abrir su papeleta",
 	"proxy.other": "Otra elección",

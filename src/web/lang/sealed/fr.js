@@ -65,6 +65,7 @@ const phrases = {
 	"proxy.voteFor": "Bulletin de {name}",
 	"proxy.members": "Vous représentez {count} membre|Vous représentez {count} membres",
 	"proxy.back": "Mon bulletin",
+	"ballot.notKept": "Votre choix n’a pas été conservé. Choisissez à nouveau.",
 	"proxy.cast": "Valider son vote",
 	"proxy.vote": "Ouvrir son bulletin",
 	"proxy.other": "Autre choix",
