@@ -39,7 +39,7 @@ class Site(Nodes):
         people.write_text("\n".join(["name", *names[1:]]))
         self.run("members", "replace-key", "--as", "setup-link", "--new-key", names[0])
         self.run("members", "invite", "--as", names[0], "--from", people, "--file", links,
-                 "--url", url)
+                 "--url", url, "--all-new")
         for row in csv.DictReader(links.read_text("utf-8-sig").splitlines()):
             self.run("members", "accept", row["invitation_link"], "--as", row["name"],
                      "--name", row["name"])

@@ -58,7 +58,7 @@ class Hall(Nodes):
         people.write_text("\n".join(["name", *(f"member{i}" for i in range(size + 1))]))
         self.run("members", "replace-key", "--as", "setup-link", "--new-key", "chair")
         self.run("members", "invite", "--as", "chair", "--from", people, "--file", links,
-                 "--url", self.proxy_url)
+                 "--url", self.proxy_url, "--all-new")
         self.last_seed = self.phones("join", re.findall(r"join/(\w{64})", links.read_text()))
         self.run("meeting", "call", "--as", "chair", "--title", "General meeting", "--from",
                  meetings.date_in(self, NOTICE_S), *(word for name in offices for word in ("--elect", name)))

@@ -265,7 +265,7 @@ def furnish(system, providers):
     system.append(CONFIG, manual("http", "site.logo") + "\n")
     system.run(f"cp {LOGO} /etc/bcai-gov/logo.png; systemctl restart bcai-govd")
     system.append("/root/people.csv", "name,email\nBen,ben@example.org\nCho,cho@example.org\n")
-    system.gov(f"members invite --from people.csv --file invitations-1.csv --url {URL} {AS_ANA}")
+    system.gov(f"members invite --from people.csv --file invitations-1.csv --all-new --url {URL} {AS_ANA}")
     system.run(manual("mail", "install -o"))
     return re.search(rf"{URL}/\S+", providers.await_mail("ben@example.org"))[0]
 

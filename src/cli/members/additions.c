@@ -2,18 +2,24 @@
 
 #include "base/arena.h"
 #include "base/limits.h"
+#include "cli/core/people.h"
 #include "cli/core/render.h"
 #include "cli/members/comparison.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#define WORD_BREAKS " ,.-_"
+
 struct deciding {
 	struct cli *cli;
 	const struct sheet *list;
 	struct known_people known;
 	struct pairing pairing;
-	bool is_partial; /* the list omits more known people than it has */
+	bool is_partial; /* it omits more known people than it includes */
+	/* It has one row, or at most as many rows as it omits known people, so
+	 * it is no export of the whole membership. */
+	bool is_short;
 };
 
 static int refuse_row(const struct deciding *d, size_t row, const char *cause,
@@ -28,7 +34,7 @@ static int refuse_row(const struct deciding *d, size_t row, const char *cause,
 			     hint);
 }
 
-/* With --all-new, a resemblance in a list of newcomers is a namesake's. */
+/* With --all-new, a resemblance in a short list is a namesake's. */
 static void pair(struct deciding *d)
 {
 	pairing_init(&d->pairing, d->list, &d->known, SAME_MAIL);
@@ -36,7 +42,9 @@ static void pair(struct deciding *d)
 
 	d->is_partial =
 		json_object_size(missing) > json_object_size(d->pairing.listed);
-	if (!d->is_partial || !cli_flag(d->cli, "all-new"))
+	d->is_short = d->pairing.count == 1 ||
+		      d->pairing.count <= json_object_size(missing);
+	if (!d->is_short || !cli_flag(d->cli, "all-new"))
 		return;
 	pairing_fini(&d->pairing);
 	pairing_init(&d->pairing, d->list, &d->known, SAME_PERSON);
@@ -101,7 +109,7 @@ static int add_correction(const struct deciding *d, struct additions *out,
 			d, row, "cannot tell whether this is the person in",
 			"to correct the address, give the whole list, in which "
 			"namesakes keep their addresses; to invite a namesake, "
-			"list only the new people, and add --all-new");
+			"list only that person, and add --all-new");
 	if (k->source != KNOWN_OWN_FILE)
 		return refuse_row(
 			d, row, "a working link went to another address in",
@@ -141,8 +149,8 @@ static int decide_row(const struct deciding *d, struct additions *out,
 	if (r->is_ambiguous)
 		return refuse_row(
 			d, row, "cannot tell which of several rows matches",
-			"first invite the new person with a list of only the "
-			"new people, and --all-new");
+			"first invite the new person with a list of only that "
+			"person, and --all-new");
 	if (needs_correction(r))
 		return add_correction(d, out, row);
 	if (comparison_is_changed(r) || r->known->source == KNOWN_NAME)
@@ -154,8 +162,22 @@ static int decide_row(const struct deciding *d, struct additions *out,
 	return CLI_EXIT_OK;
 }
 
-/* The accepted, valid or unapproved invitations whose person is unknown. A
- * public name counts only if the list has it, because members choose it. */
+/* --- People whom a new row could be --- */
+
+/* Remove the identified people from `ids`. A public name counts only if the
+ * list has it, because members choose it. */
+static void remove_identified(const struct deciding *d, json_t *ids)
+{
+	for (size_t i = 0; i < d->known.count; i++) {
+		const struct known_person *k = &d->known.all[i];
+
+		if (k->source != KNOWN_NAME ||
+		    json_object_get(d->pairing.listed, k->id))
+			json_object_del(ids, k->id);
+	}
+}
+
+/* The accepted, valid or unapproved invitations whose person is unknown. */
 static uint64_t count_unknown(const struct deciding *d)
 {
 	json_auto_t *unknown = json_object();
@@ -170,13 +192,7 @@ static uint64_t count_unknown(const struct deciding *d)
 		    (member_has_state(value, "member") ||
 		     member_has_state(value, "invited")))
 			json_put_flag(unknown, id, true);
-	for (size_t i = 0; i < d->known.count; i++) {
-		const struct known_person *k = &d->known.all[i];
-
-		if (k->source != KNOWN_NAME ||
-		    json_object_get(d->pairing.listed, k->id))
-			json_object_del(unknown, k->id);
-	}
+	remove_identified(d, unknown);
 	return json_object_size(unknown);
 }
 
@@ -195,8 +211,82 @@ static int check_unknown(const struct deciding *d)
 		d->cli, ERR_USAGE, json_string_value(message),
 		"give the earlier files of links or review files as "
 		"--invitations, and the site as --url; add --all-new if none "
-		"of "
-		"the new people was invited before");
+		"of the new people is a member or was invited before");
+}
+
+/* Add the words of a name to the keys of `words`. */
+static void add_words(json_t *words, const char *name)
+{
+	char *folded = people_fold(name);
+	char *rest = NULL;
+
+	for (const char *word = strtok_r(folded, WORD_BREAKS, &rest); word;
+	     word = strtok_r(NULL, WORD_BREAKS, &rest))
+		json_put_flag(words, word, true);
+	free(folded);
+}
+
+static bool shares_word(const json_t *words, const char *name)
+{
+	json_auto_t *own = json_object();
+	const char *word = NULL;
+	json_t *value = NULL;
+
+	add_words(own, name);
+	json_object_foreach (own, word, value)
+		if (json_object_get(words, word))
+			return true;
+	return false;
+}
+
+/* The public names of the members without an invitation whom a new row could
+ * be, by id. In a short list, the row must have a word of that name. */
+static json_t *unlisted_founders(const struct deciding *d,
+				 const struct additions *added)
+{
+	json_auto_t *words = json_object();
+	json_t *founders = json_object();
+	const char *id = NULL;
+	json_t *member = NULL;
+
+	for (size_t i = 0; i < added->count; i++)
+		add_words(words, d->pairing.rows[added->rows[i]].person.name);
+	json_object_foreach (d->known.members, id, member) {
+		const char *name = json_get_text(member, "name");
+
+		if (json_get_number(member, "invited_act") == 0 &&
+		    member_has_state(member, "member") &&
+		    (!d->is_short || shares_word(words, name)))
+			json_put(founders, id, json_cstring(name));
+	}
+	remove_identified(d, founders);
+	return founders;
+}
+
+static int check_founders(const struct deciding *d,
+			  const struct additions *added)
+{
+	json_auto_t *founders = unlisted_founders(d, added);
+	const size_t count = json_object_size(founders);
+
+	if (count == 0 || cli_flag(d->cli, "all-new"))
+		return CLI_EXIT_OK;
+
+	const char *name = json_string_value(
+		json_object_iter_value(json_object_iter(founders)));
+	json_auto_t *message = json_format(
+		"nobody was invited, because the list may have %s under "
+		"another name%s%s",
+		show_some(count, "founding member"),
+		!*name	    ? ""
+		: count > 1 ? ", such as "
+			    : ": ",
+		name);
+
+	return cli_fail_with(
+		d->cli, ERR_USAGE, json_string_value(message),
+		"list the founding members under the names that members list "
+		"prints; or delete their rows, if any, and add --all-new");
 }
 
 int additions_find(struct cli *cli, struct additions *out,
@@ -221,6 +311,8 @@ int additions_find(struct cli *cli, struct additions *out,
 				out->correction_count);
 	if (!failed && out->count > 0)
 		failed = check_unknown(&d);
+	if (!failed && out->count > 0)
+		failed = check_founders(&d, out);
 	pairing_fini(&d.pairing);
 	known_people_fini(&d.known);
 	return failed;

@@ -571,9 +571,8 @@ static const struct cli_option MEMBERS_INVITE_OPTIONS[] = {
 	 "Leave out the people in another registrar's review file or file of "
 	 "links"},
 	{"all-new", NULL, false,
-	 "State that the people who are reported as new were never invited; in "
-	 "a "
-	 "list that omits most known people, this includes namesakes"},
+	 "State that the people who are reported as new are not members and "
+	 "were never invited; in a short list, this includes namesakes"},
 	{"suggest-names", NULL, false,
 	 "Put each person's name into their new link, so that the web app "
 	 "offers it when they join"},
@@ -614,7 +613,8 @@ const struct cli_command COMMAND_MEMBERS_INVITE = {
 		   "the same --file. A list is compared with that file, "
 		   "--invitations, the site's list of people and the members' "
 		   "names, and only its new people are invited. It is refused "
-		   "if earlier invitations or namesakes cannot be told apart. "
+		   "if its rows cannot be told apart from earlier "
+		   "invitations, founding members or namesakes. "
 		   "A new address for an unused link in --file voids that "
 		   "link, and gets a new one. The command prints who is new, "
 		   "changed or missing from the list, but stores no other "

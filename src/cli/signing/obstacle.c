@@ -107,8 +107,8 @@ int obstacle_refuse(struct cli *cli, const json_t *forecast,
 		return cli_fail_with(cli, ERR_ACTION_NOT_ALLOWED, message.text,
 				     remedy_of(obstacle));
 	(void)err_set(&hint, ERR_BAD_DATES,
-		      "it can pass if voting opens %s or later; give such a "
-		      "date with --from, or repeat the command then",
+		      "it can pass if voting opens %s or later; submit or call "
+		      "it again with such a date as --from, or at that time",
 		      show_time(retry_ms));
 	return cli_fail_with(cli, ERR_BAD_DATES, message.text, hint.text);
 }

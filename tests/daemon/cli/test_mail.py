@@ -124,14 +124,15 @@ def check_connections(club, mailer, server):
 def check_invitations(club, mailer, server):
     """Returns the links by address."""
     people, path = club.folder / "people.csv", mailer.folder / "links.csv"
-    people.write_text("Name;E-Mail;Sprache\nÉva Kovács;eva@example.org;Deutsch\n"
-                      "ben;other-ben@example.org;fr\nGus;gone@example.org;\n"
-                      "Hal;full@example.org;\nIda;spam@example.org;\n", "utf-8")
-    club.invite("--from", people, "--file", path, "--all-new")
+    with_namesake = "Name;E-Mail;Sprache\nÉva Kovács;eva@example.org;Deutsch\nben;other-ben@example.org;fr\n"
+    for more in "", "Gus;gone@example.org;\nHal;full@example.org;\nIda;spam@example.org;\n":
+        people.write_text(with_namesake + more, "utf-8")
+        club.invite("--from", people, "--file", path, "--all-new")
     links = {row["E-Mail"]: row["invitation_link"]
              for row in csv.DictReader(path.read_text("utf-8-sig").splitlines())}
     assert "5 invitations not in the register yet" in mailer.prints("--once")
-    club.members("approve", 1, "--as", "ben")
+    for act in 1, 2:
+        club.members("approve", act, "--as", "ben")
     preview = mailer.prints("--dry-run")
     assert "Subject: Ihre Einladung: Gärtner-Club" in preview and "/#/join/****" in preview
     assert server.messages == []

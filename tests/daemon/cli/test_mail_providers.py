@@ -47,7 +47,7 @@ def test_refused_messages_block_no_others(context):
         site(*setup_words(server, site.home))
         server.take()
         site.act("members", "invite", "--from", people, "--file", site.folder / "mail/links.csv",
-                 "--url", "http://localhost:8080")
+                 "--url", "http://localhost:8080", "--all-new")
         server.refusals = {f"p{n}@example.org": "550 refused" for n in range(4)}
         site("mail", "--once", expect=6)
         server.refusals = {row["address"]: "530 refused" for row in site("mail", "journal").data}
@@ -132,7 +132,7 @@ def test_refusals_at_the_end_of_a_mailing(context, accepted, reply, fails):
     with MailServer(site.home) as server, site.running():
         site(*setup_words(server, site.home))
         site.act("members", "invite", "--from", people, "--url", "http://localhost:8080",
-                 "--file", site.folder / "mail/links.csv")
+                 "--file", site.folder / "mail/links.csv", "--all-new")
         order = [each["address"] for each in site("mail", "--dry-run").data["messages"]]
         server.refusals = dict.fromkeys(order[-3:], reply)
         assert site("mail", "--once", expect=6).data["sent"] == accepted

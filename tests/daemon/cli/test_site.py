@@ -119,7 +119,7 @@ def test_daily_limit_pauses_mail(context):
         server.take()
         assert "unused" not in site.act("members", "invite", "--from", people, "--file",
                                         site.folder / "mail/links.csv",
-                                        "--url", "http://localhost:8080").err
+                                        "--url", "http://localhost:8080", "--all-new").err
         server.refusals = dict.fromkeys(addresses, "550 5.4.6 Unusual sending activity")
         assert site("mail", "--once", expect=CHECK_FAILED).data["waiting"] == 3
         assert "Unusual sending activity" in site.failures("mail")

@@ -82,10 +82,10 @@ def test_register_list_resumed(context):
     rows = [[f"m{n}@example.org", "Müller; Jörg", "=1+1"] for n in range(1003)]
     with open(people, "w", encoding="utf-16", newline="") as file:
         csv.writer(file, delimiter=";").writerows([["E-Mail", "Name", "Note"], *rows])
-    expect("a dry run", (club.refusal(*words, "--as", "ana", "--dry-run"), links.exists()),
+    expect("a dry run", (club.refusal(*words, "--as", "ana", "--all-new", "--dry-run"), links.exists()),
            ("member_rate_limited", False))
 
-    expect("the second act", club.refusal(*words, "--as", "ana"), "member_rate_limited")
+    expect("the second act", club.refusal(*words, "--as", "ana", "--all-new"), "member_rate_limited")
     written = links.read_text("utf-8-sig")
     expect("who may read it", links.stat().st_mode & 0o777, 0o600)
     expect("a dry run of the rest",

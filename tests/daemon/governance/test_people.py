@@ -68,7 +68,7 @@ def test_comparison_of_the_next_list(context: Context) -> None:
     """The comparison is printed, but only new people are invited and nobody is removed."""
     club = cooperative(context)
     people, links = club.folder / "people.csv", club.folder / "links.csv"
-    words = ["members", "invite", "--as", "ana", "--url", URL, "--from", people, "--file", links]
+    words = ["members", "invite", "--as", "ana", "--url", URL, "--from", people, "--file", links, "--all-new"]
     people.write_text("name,email\nAl,a@x.org\nBo,b@x.org\nCy,c@x.org\nDi,d@x.org\nEd,e@x.org\n")
     club.expect_text(words, "5 new, 0 changed, 0 unchanged, 4 missing from the list")
     before = rows_of(links.read_text())
@@ -110,6 +110,20 @@ class Secretary:
 
 
 BOARD = ("ana,", "ben,", "cho,", "dev,")
+
+
+def test_founder_under_another_name(context: Context) -> None:
+    """A founder gets no second vote, and `--all-new` makes no namesakes of the founders in a long list."""
+    club = cooperative(context)
+    secretary = Secretary(club)
+    newcomers = ("Al,a@x.org", "Bo,b@x.org", "Cy,c@x.org")
+    secretary.refuses("1 founding member under another name: ana", "Anna Berg,ab@x.org", *BOARD[1:], *newcomers)
+    secretary.refuses("1 founding member under another name: dev", '"Rao, Dév",dr@x.org')
+    assert (secretary.file.exists(), club.acts()) == (False, [])
+    secretary.write("ana,ab@x.org", *newcomers)
+    club.run(*secretary.words, "--all-new")
+    assert list(secretary.links()) == ["a@x.org", "b@x.org", "c@x.org"]
+    assert secretary.invite("Di,d@x.org", newcomers[0])["invitations"] == 4
 
 
 @pytest.mark.parametrize("access", ["public", "members"])

@@ -69,9 +69,9 @@ def test_longer_list(context: Any) -> None:
     before = rows_of(links.read_text())
     people.write_text("email;name\nb2@x.org;Bo\nZ@x.org;ZOË\nb@x.org;Bo\n;Al\n"
                       "z@x.org;Max\n;=Cy\n")
-    club.expect_text([*words, "--dry-run"], "would send 2 invitations")
+    club.expect_text([*words, "--all-new", "--dry-run"], "would send 2 invitations")
     expect("after a dry run", rows_of(links.read_text()), before)
-    club.expect_text(words, "6 secret links", "4 sent by an earlier run")
+    club.expect_text([*words, "--all-new"], "6 secret links", "4 sent by an earlier run")
     after = rows_of(links.read_text())
     expect("the old rows", after[:4], before)
     expect("the new rows", [(row["name"], row["email"]) for row in after[4:]],

@@ -177,7 +177,7 @@ def test_pages_people_10000(context: Context) -> None:
     people.write_text("name\n" + "".join(f"Person {n}\n" for n in range(10_000)), "utf-8")
     net = cooperative(context, 1, "invitation.max_per_epoch=10000")
     run(net, "members", "invite", "--as", "ana", "--url", net.up["nodes"][0]["http"],
-        "--from", people, "--file", folder / "links.csv")
+        "--from", people, "--file", folder / "links.csv", "--all-new")
     keys = [row["invitation"] for row in run(net, "members", "list", "--limit", 20_000)[4:]]
     roster = pathlib.Path(net.nodes[0].folder, "mail/people.json")
     roster.parent.mkdir()
