@@ -106,7 +106,7 @@ static void a_large_block_is_sent_in_slices_before_any_response(void **state)
 	f->more_ballots = 20000;
 	subscribe(f, c, "\"from_height\":10");
 	expect_event(f, c, ++seq, "block", 10);
-	assert_non_null(f->server->replayed.sub);
+	assert_non_null(f->server->replayed.conn);
 	say(c, "{\"jsonrpc\":\"2.0\",\"id\":2,\"method\":\"none\"}\n");
 	for (uint32_t i = 0; i <= f->more_ballots; i++)
 		expect_event(f, c, ++seq, "ballot", 10);
@@ -117,6 +117,23 @@ static void a_large_block_is_sent_in_slices_before_any_response(void **state)
 	admin_client_close(&leaving);
 	turn(f, 5);
 	assert_null(f->server->replayed.sub);
+}
+
+/* In the test above, the backlog of output delays the request too. */
+static void a_request_waits_for_the_end_of_a_block(void **state)
+{
+	struct fake *f = *state;
+	struct admin_client *c = connect_to(f, f->path);
+	struct bytes line;
+
+	f->server->replayed.conn = f->server->conns;
+	say(c, "{\"jsonrpc\":\"2.0\",\"id\":2,\"method\":\"none\"}\n");
+	turn(f, 10);
+	assert_int_equal(admin_client_pump(c), ERR_OK);
+	assert_false(admin_client_line(c, &line));
+	f->server->replayed.conn = NULL;
+	expect_error(f, c, ERR_RPC_METHOD);
+	admin_client_close(&c);
 }
 
 static void a_block_whose_events_come_later_is_no_gap(void **state)
@@ -291,6 +308,7 @@ TEST_SUITE(test_admin_events)
 		TEST(past_and_live_events_join_without_a_gap),
 		TEST(a_subscription_goes_on_behind_an_event_of_a_block),
 		TEST(a_large_block_is_sent_in_slices_before_any_response),
+		TEST(a_request_waits_for_the_end_of_a_block),
 		TEST(a_block_whose_events_come_later_is_no_gap),
 		TEST(types_choose_and_unsubscribing_ends),
 		TEST(an_alert_says_null_of_what_it_has_not),
