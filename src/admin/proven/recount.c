@@ -614,7 +614,11 @@ enum err recount_record(json_t **out, struct bulletin *bulletin,
 	c->closed = json_object();
 	c->ballots = json_array();
 	c->text = text;
-	c->workers = signature_workers_start(file, subject->genesis);
+	c->workers = subject->workers
+			     ? subject->workers
+			     : signature_workers_start(
+				       json_object_get(file, "signatures"),
+				       subject->genesis);
 	e = take_network(c, file);
 	if (!e)
 		e = take_proofs(c, json_object_get(file, "proofs"),
@@ -627,7 +631,8 @@ enum err recount_record(json_t **out, struct bulletin *bulletin,
 		e = conclude(c, out, json_object_get(file, "texts"));
 	if (!e)
 		e = check_voters(c, out, file, subject);
-	signature_workers_free(c->workers);
+	if (!subject->workers)
+		signature_workers_free(c->workers);
 	json_decref(c->state.records);
 	json_decref(c->closed);
 	json_decref(c->ballots);

@@ -12,6 +12,7 @@
 
 struct cast_ballots;
 struct record_report;
+struct signature_workers;
 
 struct recount_subject {
 	const struct hash *genesis;
@@ -20,6 +21,8 @@ struct recount_subject {
 	const struct cast_ballots *cast;
 	/* Filled unless NULL (recount_report.h). */
 	struct record_report *report;
+	/* Workers that have already started on this record, or NULL. */
+	struct signature_workers *workers;
 };
 
 /* Verify the untrusted vote record `file`, whose validator set proofs are

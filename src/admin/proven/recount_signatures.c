@@ -521,7 +521,6 @@ enum err recount_signatures(json_t *tally, const struct recorded_vote *record,
 
 	if (minutes.data && counts_heads)
 		c.minutes = minutes_record_read(minutes, LIMIT_ACCOUNTS);
-	signature_workers_finish(workers);
 
 	const enum err e =
 		check_rows(&c, json_object_get(file, "signatures"), text);

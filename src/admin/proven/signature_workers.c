@@ -1,5 +1,6 @@
 #include "admin/proven/signature_workers.h"
 
+#include "admin/json/json.h"
 #include "admin/proven/proof.h"
 #include "proto/codec_tx.h"
 
@@ -17,12 +18,14 @@
 struct task {
 	const json_t *row;
 	const char *name;
-	bool is_valid;
+	const char *hex; /* the value of that field */
+	atomic_bool is_taken, is_valid;
 };
 
 struct signature_workers {
 	struct hash genesis;
-	struct task *tasks; /* sorted by the address of `row` */
+	json_t *rows;
+	struct task *tasks; /* sorted by `hex` */
 	size_t count, capacity;
 	atomic_size_t next;
 	pthread_t threads[THREADS_MAX];
@@ -56,12 +59,19 @@ static void *work(void *context)
 	for (size_t i = w->next++; i < w->count; i = w->next++) {
 		struct task *task = &w->tasks[i];
 
+		if (atomic_exchange(&task->is_taken, true))
+			continue;
 		task->is_valid = decode(w, &arena, &tx, task) && is_signed(&tx);
 		if (!task->is_valid)
 			w->next = w->count;
 	}
 	arena_fini(&arena);
 	return NULL;
+}
+
+static struct task task_of(const json_t *row, const char *name)
+{
+	return (struct task){row, name, json_get_text(row, name), false, false};
 }
 
 static void add(struct signature_workers *w, const json_t *row,
@@ -74,7 +84,7 @@ static void add(struct signature_workers *w, const json_t *row,
 		w->tasks =
 			mem_resize(w->tasks, w->capacity * sizeof(*w->tasks));
 	}
-	w->tasks[w->count++] = (struct task){row, name, false};
+	w->tasks[w->count++] = task_of(row, name);
 }
 
 static int compare_tasks(const void *a, const void *b)
@@ -82,19 +92,17 @@ static int compare_tasks(const void *a, const void *b)
 	const struct task *x = a;
 	const struct task *y = b;
 
-	if (x->row == y->row)
-		return strcmp(x->name, y->name);
-	return (uintptr_t)x->row < (uintptr_t)y->row ? -1 : 1;
+	return strcmp(x->hex, y->hex);
 }
 
-struct signature_workers *signature_workers_start(const json_t *file,
+struct signature_workers *signature_workers_start(json_t *rows,
 						  const struct hash *genesis)
 {
 	struct signature_workers *w = mem_alloc(sizeof(*w));
-	const json_t *rows = json_object_get(file, "signatures");
 	const long cores = sysconf(_SC_NPROCESSORS_ONLN);
 
 	w->genesis = *genesis;
+	w->rows = json_incref(rows);
 	arena_init(&w->arena, ARENA_BYTES);
 	for (size_t i = 0; i < json_array_size(rows); i++) {
 		const json_t *row = json_array_get(rows, i);
@@ -116,35 +124,29 @@ struct signature_workers *signature_workers_start(const json_t *file,
 	return w;
 }
 
-static void join(struct signature_workers *w)
-{
-	while (w->thread_count > 0)
-		pthread_join(w->threads[--w->thread_count], NULL);
-}
-
-void signature_workers_finish(struct signature_workers *w)
-{
-	work(w);
-	join(w);
-}
-
 bool signature_workers_read(struct signature_workers *w, struct tx *tx,
 			    const json_t *row, const char *name)
 {
-	const struct task wanted = {row, name, false};
-	const struct task *task =
-		w->count > 0 ? bsearch(&wanted, w->tasks, w->count,
-				       sizeof(wanted), compare_tasks)
-			     : NULL;
+	const struct task wanted = task_of(row, name);
+	struct task *task = w->count > 0
+				    ? bsearch(&wanted, w->tasks, w->count,
+					      sizeof(wanted), compare_tasks)
+				    : NULL;
 
+	if (task)
+		task->is_taken = true;
 	return decode(w, &w->arena, tx, &wanted) &&
 	       ((task && task->is_valid) || is_signed(tx));
 }
 
 void signature_workers_free(struct signature_workers *w)
 {
+	if (!w)
+		return;
 	w->next = w->count;
-	join(w);
+	while (w->thread_count > 0)
+		pthread_join(w->threads[--w->thread_count], NULL);
+	json_decref(w->rows);
 	arena_fini(&w->arena);
 	free(w->tasks);
 	free(w);

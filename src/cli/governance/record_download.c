@@ -5,6 +5,7 @@
 #include "admin/proven/proof.h"
 #include "admin/proven/recount.h"
 #include "admin/proven/recount_signatures.h"
+#include "admin/proven/signature_workers.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/json_bounds.h"
@@ -522,7 +523,26 @@ static size_t values_max(size_t bytes)
 	return most < RECORD_VALUES_MAX ? most : RECORD_VALUES_MAX;
 }
 
+/* Parsing the proofs takes half as long as verifying the signatures, so the
+ * signatures are parsed first. A wrong guess of their place only costs time. */
+static struct signature_workers *start_early(const char *plain,
+					     const struct hash *genesis)
+{
+	static const char KEY[] = "\"signatures\":";
+	const char *found = strstr(plain, KEY);
+	const char *value = found ? found + strlen(KEY) : "";
+
+	if (json_bounds_check(cli_bytes(value), values_max(strlen(plain)), "",
+			      NULL))
+		return NULL;
+
+	json_auto_t *rows = json_loads(value, JSON_DISABLE_EOF_CHECK, NULL);
+
+	return rows ? signature_workers_start(rows, genesis) : NULL;
+}
+
 enum err record_read_file(json_t **file, const char *path,
+			  struct recount_subject *subject,
 			  struct err_text *text)
 {
 	char *plain = NULL;
@@ -534,6 +554,8 @@ enum err record_read_file(json_t **file, const char *path,
 		return e;
 	e = json_bounds_check(cli_bytes(plain), values_max(strlen(plain)),
 			      text_origin(path), text);
+	if (!e && subject)
+		subject->workers = start_early(plain, subject->genesis);
 	if (!e)
 		*file = json_loads(plain, JSON_REJECT_DUPLICATES, NULL);
 	free(plain);

@@ -1,5 +1,6 @@
 #include "cli/governance/record_source.h"
 
+#include "admin/proven/signature_workers.h"
 #include "cli/core/amounts.h"
 #include "cli/core/epochs.h"
 #include "cli/core/saved_responses.h"
@@ -64,10 +65,12 @@ int record_open(struct cli *cli, struct opened_record *r)
 	if (!e)
 		e = cli_known_network(cli, &r->genesis, &text);
 	if (!e)
-		e = record_read_file(&file, cli_option(cli, "record"), &text);
+		e = record_read_file(&file, cli_option(cli, "record"), &subject,
+				     &text);
 	if (!e)
 		e = record_recount(&r->tally, &hidden->bulletin, file, &subject,
 				   &text);
+	signature_workers_free(subject.workers);
 	hidden_record_free(hidden);
 	if (e)
 		return record_fail(cli, e, &text);

@@ -3,6 +3,7 @@
 
 #include "admin/json/hidden_json.h"
 #include "admin/proven/recount.h"
+#include "admin/proven/signature_workers.h"
 #include "base/clock.h"
 #include "base/network_time.h"
 #include "base/text.h"
@@ -924,8 +925,8 @@ static void move_last(json_t *o, const char *name)
 }
 
 /* A record that is not proven is saved, but an invalid record is not. */
-static int recount(struct cli *cli, const json_t *file, uint64_t number,
-		   const struct hash *genesis)
+static int recount(struct cli *cli, const json_t *file,
+		   const struct recount_subject *subject)
 {
 	const char *archive = cli_option(cli, "belenios");
 	const char *copy = cli_option(cli, "save-record");
@@ -933,9 +934,8 @@ static int recount(struct cli *cli, const json_t *file, uint64_t number,
 	struct proof_gap gap = {0};
 	struct err_text text = {""};
 	json_t *tally = NULL;
-	enum err e = record_recount(&tally, &hidden->bulletin, file,
-				    &(struct recount_subject){genesis, number},
-				    &text);
+	enum err e =
+		record_recount(&tally, &hidden->bulletin, file, subject, &text);
 
 	if (!e)
 		signature_report_gap(&gap, tally);
@@ -964,16 +964,16 @@ static int recount_file(struct cli *cli, const char *path)
 	struct err_text text = {""};
 	json_t *file = NULL;
 	struct hash genesis;
-	uint64_t number = 0;
-	enum err e = cli_word_number(cli, 0, &number, &text);
+	struct recount_subject subject = {.genesis = &genesis};
+	enum err e = cli_word_number(cli, 0, &subject.number, &text);
 	int code;
 
 	if (!e)
 		e = cli_known_network(cli, &genesis, &text);
 	if (!e)
-		e = record_read_file(&file, path, &text);
-	code = e ? record_fail(cli, e, &text)
-		 : recount(cli, file, number, &genesis);
+		e = record_read_file(&file, path, &subject, &text);
+	code = e ? record_fail(cli, e, &text) : recount(cli, file, &subject);
+	signature_workers_free(subject.workers);
 	json_decref(file);
 	return code;
 }
@@ -1010,7 +1010,8 @@ static int recount_download(struct cli *cli)
 	if (!code)
 		code = expected_network(cli, &genesis);
 	if (!code)
-		code = recount(cli, file, number, &genesis);
+		code = recount(cli, file,
+			       &(struct recount_subject){&genesis, number});
 	json_decref(file);
 	return code;
 }

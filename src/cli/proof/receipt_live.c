@@ -242,7 +242,8 @@ static enum err prove_signatures(struct lookup *l,
 
 	const enum err e = prove(l, json_incref(keys));
 	struct signature_workers *workers =
-		signature_workers_start(file, &vote->state->genesis_hash);
+		signature_workers_start(json_object_get(file, "signatures"),
+					&vote->state->genesis_hash);
 
 	if (!e && recount_signatures(counts, vote, file, workers, &text))
 		json_object_clear(vote->signed_ballots);

@@ -42,7 +42,8 @@ enum err receipt_record_compare(struct cli *cli, json_t *o,
 	struct hidden_record *hidden = hidden_record_new(cli);
 	json_t *file = NULL;
 	json_t *tally = NULL;
-	enum err e = record_read_file(&file, cli_option(cli, "record"), text);
+	enum err e =
+		record_read_file(&file, cli_option(cli, "record"), NULL, text);
 	const struct recount_subject subject = {
 		genesis, common_proposal(file, cast->vote), cast};
 
