@@ -6,6 +6,7 @@ import { h } from "../lib/dom.js";
 import { duration, moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { mayInsist, replacementsOf } from "../lib/register.js";
+import { loadPagePhrases } from "../lib/on-demand.js";
 import { go, isKey } from "../lib/route.js";
 import {
 	ask,
@@ -71,6 +72,7 @@ async function contestWarning() {
 
 /** @param {Route} route */
 export default async function recover({ args: [old, key, network, proof] }) {
+	await loadPagePhrases();
 	checkLink(
 		network,
 		isKey(old) && isKey(key) && /^[0-9a-f]{128}$/.test(proof),

@@ -170,6 +170,13 @@ const phrases = {
 	"treasury.read": "Stand:",
 	"treasury.safe": "Adresse des Safe mit diesen Mitteln:",
 	"treasury.unreadable": "Dieser Server kann die Bestände gerade nicht lesen. Versuchen Sie es später.",
+	"recover.contested": "Diese Anfrage wurde schon einmal gestoppt. Bestehen Sie nur darauf, wenn Sie sicher sind, dass der alte Schlüssel gestohlen wurde. Der Schlüssel wird dann {time} nach der Zustimmung ersetzt, sofern kein Einspruch das verhindert.",
+	"recover.earlier": "Damit ziehen Sie den zuvor bestätigten Schlüssel zurück. Mit ihm abgegebene Stimmen zählen weiter.",
+	"recover.insist": "Auf dem neuen Schlüssel bestehen",
+	"recover.keyChanged": "Der Schlüssel des Kontos wurde seit dieser Anfrage geändert.",
+	"recover.notYou": "Nur die Vertrauenspersonen des Mitglieds und die Registerführung können zustimmen.",
+	"recover.own": "Diese Anfrage gäbe Ihr eigenes Konto einem neuen Schlüssel. Sie können sie hier nicht bestätigen.",
+	"recover.what": "Eine solche Anfrage kann jeder stellen, und der neue Schlüssel gibt vollen Zugriff auf das Konto. Sprechen Sie selbst mit dem Mitglied, bevor Sie zustimmen.",
 };
 
 export default phrases;

@@ -168,6 +168,13 @@ const phrases = {
 	"treasury.read": "Last checked:",
 	"treasury.safe": "Address of the Safe with these funds:",
 	"treasury.unreadable": "This server cannot read the balances now. Try again later.",
+	"recover.contested": "This request was stopped once. Insist only if you are sure that the old key was stolen. The key is then replaced {time} after the approval, unless an appeal stops it.",
+	"recover.earlier": "This withdraws the key that you approved earlier. Any ballots cast with that key still count.",
+	"recover.insist": "Insist on the new key",
+	"recover.keyChanged": "The account’s key has been changed since this request was made.",
+	"recover.notYou": "Only this member’s guardians and the registrars can approve this.",
+	"recover.own": "This request would give your own account to a new key, so you cannot approve it here.",
+	"recover.what": "Anybody can send a request like this, and the new key gives full control of the account. Call or meet the member before you approve.",
 };
 
 export default phrases;

@@ -170,6 +170,13 @@ const phrases = {
 	"treasury.read": "Última consulta:",
 	"treasury.safe": "Dirección del Safe con estos fondos:",
 	"treasury.unreadable": "Este servidor no puede leer los saldos ahora. Pruebe más tarde.",
+	"recover.contested": "Esta solicitud ya se detuvo una vez. Insista solo si tiene la certeza de que la clave antigua fue robada. La clave se sustituirá {time} después de la aprobación, salvo que un recurso lo impida.",
+	"recover.earlier": "Esto retira la clave que aprobó antes. Los votos emitidos con ella siguen contando.",
+	"recover.insist": "Insistir en la clave nueva",
+	"recover.keyChanged": "La clave de la cuenta ha cambiado desde que se hizo esta solicitud.",
+	"recover.notYou": "Solo pueden aprobarlo sus personas de confianza y los registradores.",
+	"recover.own": "Esta solicitud daría su propia cuenta a una clave nueva, así que no puede aprobarla aquí.",
+	"recover.what": "Cualquiera puede enviar una solicitud así, y la clave nueva da control total de la cuenta. Llame o vea al miembro antes de aprobarla.",
 };
 
 export default phrases;

@@ -170,6 +170,13 @@ const phrases = {
 	"treasury.read": "Dernière lecture :",
 	"treasury.safe": "Adresse du Safe qui détient ces fonds :",
 	"treasury.unreadable": "Ce serveur ne peut pas lire les soldes. Réessayez plus tard.",
+	"recover.contested": "Cette demande a déjà été arrêtée une fois. N’insistez que si vous avez la certitude que l’ancienne clé a été volée. La clé sera alors remplacée {time} après l’approbation, sauf si un recours l’empêche.",
+	"recover.earlier": "Cela retire la clé que vous avez déjà approuvée. Les bulletins déposés avec elle comptent toujours.",
+	"recover.insist": "Insister sur la nouvelle clé",
+	"recover.keyChanged": "La clé du compte a changé depuis cette demande.",
+	"recover.notYou": "Seuls ses personnes de confiance et les responsables du registre peuvent approuver.",
+	"recover.own": "Cette demande donnerait votre propre compte à une nouvelle clé ; vous ne pouvez pas l’approuver ici.",
+	"recover.what": "N’importe qui peut envoyer une telle demande, et la nouvelle clé donne le contrôle total du compte. Appelez ou rencontrez le membre avant d’approuver.",
 };
 
 export default phrases;

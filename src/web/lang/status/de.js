@@ -62,6 +62,8 @@ const phrases = {
 	"oldKey.withdraw": "Zurückziehen",
 	"oldKey.wait": "Ihr neuer Schlüssel kann das nicht rückgängig machen, bevor er gilt.",
 	"oldKey.none": "Sie können das nicht rückgängig machen. Informieren Sie Ihre Organisation.",
+	"record.checked": "Stimmzettel im Protokoll: {count}. Dieses Gerät hat geprüft, dass es genau die Stimmzettel sind, die das Netzwerk am {time} bestätigt hat.",
+	"record.limits": "Stimmgewicht und Inhaber der Schlüssel gelten so, wie das Netzwerk sie bestätigt hat. Ob die Server einen Stimmzettel weggelassen haben, zeigt nur dessen Quittung.",
 };
 
 export default phrases;

@@ -60,6 +60,8 @@ const phrases = {
 	"oldKey.withdraw": "Withdraw it",
 	"oldKey.wait": "Your new key cannot undo this before it takes effect.",
 	"oldKey.none": "You cannot undo this. Inform your organisation.",
+	"record.checked": "Ballots in the record: {count}. This device has checked that they are exactly the ballots that the network certified on {time}.",
+	"record.limits": "Voting power and the owners of keys are as certified by the network. Only a voter’s receipt shows whether the servers left out that ballot.",
 };
 
 export default phrases;

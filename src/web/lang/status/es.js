@@ -62,6 +62,8 @@ const phrases = {
 	"oldKey.withdraw": "Retirarlo",
 	"oldKey.wait": "Su nueva clave no puede deshacerlo antes de entrar en vigor.",
 	"oldKey.none": "No puede deshacerlo. Informe a su organización.",
+	"record.checked": "Papeletas en el acta: {count}. Este dispositivo ha comprobado que son exactamente las que la red certificó el {time}.",
+	"record.limits": "El poder de voto y los titulares de las claves son los que certificó la red. Solo el recibo de una papeleta muestra si los servidores la omitieron.",
 };
 
 export default phrases;

@@ -62,6 +62,8 @@ const phrases = {
 	"oldKey.withdraw": "Le retirer",
 	"oldKey.wait": "Votre nouvelle clé ne peut pas l’annuler avant de prendre effet.",
 	"oldKey.none": "Vous ne pouvez pas l’annuler. Informez votre organisation.",
+	"record.checked": "Bulletins au procès-verbal : {count}. Cet appareil a vérifié que ce sont exactement ceux que le réseau a certifiés le {time}.",
+	"record.limits": "Le poids des voix et les titulaires des clés sont ceux que le réseau a certifiés. Seul le reçu d’un bulletin montre si les serveurs l’ont omis.",
 };
 
 export default phrases;
