@@ -20,8 +20,8 @@ extern const struct cli_option PAYING_OPTIONS[];
 /* Whether it is a council act or an emergency proposal. Neither can pay from
  * the treasury, and no failure of a precaution may block it. */
 bool payload_is_emergency(const struct payload *payload);
-/* Check what a proposal, a council act or a meeting's items would pay. Returns
- * the exit code. Does nothing in a command without that option. */
+/* Check what a proposal or a meeting's items would pay. Returns the exit code.
+ * Does nothing in a command without that option. */
 int repeats_check(struct cli *cli, const struct payload *payload);
 /* The same, but the proposals whose numbers are in the array `replaced` do not
  * count, because the payload takes their place. */

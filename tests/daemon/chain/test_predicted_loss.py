@@ -123,12 +123,15 @@ def test_every_way_to_propose_a_payment_needs_its_confirmations(context: Context
         voters=[("ana", 1, 0), ("ben", 1, 0)], registrars="threshold=1 ana")
     chain.rpc("anvil_setBalance", chain.treasury, hex(100 * COIN))
 
+    def date_in(days: int) -> str:
+        return time.strftime("%F %R UTC", time.gmtime(time.time() + days * 86400))
+
     def confirm(*words: str) -> None:
         loss = limits(refusal(node, *words, "--as", "ana"))
         assert loss[1] == "2coins"
         error = node.cli(*words, "--as", "ana", *loss, expect=1).data["error"]
         assert error["name"] == "repeated_payment", error
-        node.cli(*words, "--as", "ana", *loss, *error["hint"].split()[-2:], "--dry-run", expect=0)
+        node.cli(*words, "--as", "ana", *loss, *error["hint"].split()[-2:], expect=0)
 
     burn = ("proposal", "submit", "--as", "ana", "--type", "treasury", "--title", "Burn",
             "--action", f"transfer {chain.id} coin {BURN} 2coins", "--accept-loss", "2coins")
@@ -140,9 +143,10 @@ def test_every_way_to_propose_a_payment_needs_its_confirmations(context: Context
     node.start()
     net.wait_state(1, "expired", seconds=90)
     node.cli(*burn, "--privacy", "public", expect=0)
-    confirm("proposal", "repeat", "1")
-    confirm("meeting", "call", "--title", "General meeting", "--copy", "1",
-            "--from", time.strftime("%F %R UTC", time.gmtime(time.time() + 2 * 86400)))
+    confirm("proposal", "repeat", "1", "--dry-run")
+    confirm("meeting", "call", "--title", "General meeting", "--copy", "2", "--from", date_in(2))
+    confirm("meeting", "postpone", "1", "--from", date_in(3))
+    assert node.rpc("meeting.get", meeting=1)["postponed"]
     budget = ("election", "create", "--as", "ana", "--title", "T", "--method", "greedy", "--budget", "9",
               "--option", "A", "--cost", "3", "--payee", BURN, "--option", "B", "--cost", "1", "--payee", FRIEND,
               "--unit", "coins", "--dry-run")
