@@ -9,6 +9,7 @@ import resource
 import shutil
 import time
 from collections.abc import Callable
+from typing import NamedTuple
 
 from interfaces import report, states
 from interfaces.node import Node, RefusedError
@@ -18,35 +19,63 @@ from lib.postgres import Postgres
 from lib.processes import children_of
 from lib.shaped_network import Json, wait_until
 
-SEED = int(os.environ.get("BENCH_SEED", "1"))
-ROWS = re.compile(os.environ.get("BENCH_ROWS", ""))
-STATES = os.environ.get("BENCH_STATES", " ".join(states.SIZES)).split()
+# A state's unsent transaction expires after an hour, and a run needs some of that time.
+CACHE_S = 1800
 # Commands that read a file, and the command that writes it.
 INPUTS = {"receipt verify": "receipt get {txs[0]} --file receipt",
           "backup verify": "backup create backup",
           "vote report": f"tally {states.ENDED} --save-record record --trust-validators"}
 
 
+class Options(NamedTuple):
+    """The selection in the environment."""
+
+    builds: dict[str, str]  # the baseline first
+    seed: int
+    rows: re.Pattern[str]
+    states: list[str]
+
+
+def read_options(build: str) -> Options:
+    """Return the selection, or exit with the reason why it is invalid."""
+    baseline = os.environ.get("BENCH_BASELINE")
+    builds = {**({"baseline": os.path.abspath(baseline)} if baseline else {}), "build": build}
+    for side, folder in builds.items():
+        if not all(os.access(f"{folder}/{name}", os.X_OK) for name in ("bcai-gov", "bcai-govd")):
+            raise SystemExit(f"bench: the {side} {folder} must contain bcai-gov and bcai-govd")
+    if not (seed := os.environ.get("BENCH_SEED") or "1").isdecimal():
+        raise SystemExit(f"bench: BENCH_SEED must be a number, not {seed}")
+    try:
+        rows = re.compile(os.environ.get("BENCH_ROWS", ""))
+    except re.error as error:
+        raise SystemExit(f"bench: BENCH_ROWS is not a regular expression: {error}") from None
+    names = os.environ.get("BENCH_STATES", "").replace(",", " ").split() or states.SIZES
+    if unknown := set(names) - set(states.SIZES):
+        raise SystemExit(f"bench: unknown state {min(unknown)}; use {', '.join(states.SIZES)}")
+    return Options(builds, int(seed), rows, [name for name in states.SIZES if name in names])
+
+
 class Run:
     """The measurements of all builds."""
 
-    def __init__(self, build: str, work: pathlib.Path, postgres: Postgres | None) -> None:
+    def __init__(self, options: Options, work: pathlib.Path, postgres: Postgres | None) -> None:
         """Without `postgres`, the export is reported as not measured."""
-        self.build, self.work, self.postgres = build, work, postgres
-        baseline = os.environ.get("BENCH_BASELINE")
-        self.builds = {**({"baseline": os.path.abspath(baseline)} if baseline else {}),
-                       "build": build}
+        self.options, self.work, self.postgres = options, work, postgres
+        self.builds, self.build = options.builds, options.builds["build"]
         self.costs: dict[str, report.Costs] = {side: {} for side in self.builds}
         self.missing: dict[str, str] = {}
         self.rows: list[Row] = []
+        self.inputs: set[tuple[Node, str]] = set()
 
     def original(self, state: str) -> pathlib.Path:
         """Return the directory of a state. The baseline writes it, so that both can read it."""
-        folder = pathlib.Path(os.environ.get("BENCH_CACHE", self.work), f"{state}-{SEED}").absolute()
-        if not (folder / "items.json").exists():
+        folder = pathlib.Path(os.environ.get("BENCH_CACHE") or self.work,
+                              f"{state}-{self.options.seed}").absolute()
+        writer, items = next(iter(self.builds.values())), folder / "items.json"
+        if (not items.exists() or time.time() - items.stat().st_mtime > CACHE_S
+                or json.loads(items.read_text()).get("writer") != writer):
             shutil.rmtree(folder, ignore_errors=True)
-            states.create(Node(next(iter(self.builds.values())), folder, self.build),
-                          states.SIZES[state], SEED)
+            states.create(Node(writer, folder, self.build), states.SIZES[state], self.options.seed)
         return folder
 
     def database_cpu_s(self) -> float:
@@ -87,10 +116,11 @@ class Run:
         subject = row.name.partition(" ")[2]
         if subject in LEFT_OUT:
             raise RefusedError(LEFT_OUT[subject])
-        if subject in INPUTS and row.name.startswith("command"):
+        if subject in INPUTS and (node, subject) not in self.inputs:
             node.gov(*INPUTS[subject].format(**items).split())
+            self.inputs.add((node, subject))
         with contextlib.ExitStack() as stack:
-            call = row.prepare(node, Samples(items, f"{SEED} {row.name}"), stack)
+            call = row.prepare(node, Samples(items, f"{self.options.seed} {row.name}"), stack)
             node.take_pause_ms()
             first_ms, _ = self.one_pass(row, node, call)
             # The node's background work can double the time of a short pass.
@@ -114,15 +144,19 @@ class Run:
         """Give each build a copy of the state, and measure all rows."""
         original = self.original(state)
         items = json.loads((original / "items.json").read_text())
-        print(f"# {state}: {states.SIZES[state]}, in {len(set(items['heights']))} blocks",
-              flush=True)
+        size = states.SIZES[state]
+        print(f"# {state}: {size.accounts} accounts, {size.ballots} ballots in each public vote, "
+              f"{len(items['txs'])} transactions in {len(set(items['heights']))} blocks", flush=True)
         nodes = {side: Node(build, shutil.copytree(original, self.work / side), self.build)
                  for side, build in self.builds.items()}
         with contextlib.ExitStack() as stack:
             for node in nodes.values():
                 stack.enter_context(node.running())
             self.rows = self.rows or [row for row in discover(nodes["build"])
-                                      if ROWS.search(row.name)]
+                                      if self.options.rows.search(row.name)]
+            if not self.rows:
+                raise SystemExit("bench: BENCH_ROWS matches no row; "
+                                 "try 'socket tx.get|remote members'")
             self.measure(state, nodes, items, offline=False)
         self.measure(state, nodes, items, offline=True)
         for node in nodes.values():
@@ -131,20 +165,18 @@ class Run:
 
 def main(build: str, work: str) -> None:
     """Print each build's rows, their ratios, and the interfaces that were not measured."""
-    if unknown := set(STATES) - set(states.SIZES):
-        raise SystemExit(f"bench: unknown state {min(unknown)}; use {', '.join(states.SIZES)}")
+    options = read_options(build)
     with contextlib.ExitStack() as stack:
         postgres = None
-        if ROWS.search("command export postgres") or ROWS.search("remote export postgres"):
+        if any(options.rows.search(f"{kind} export postgres") for kind in ("command", "remote")):
             with contextlib.suppress(Skip):
                 postgres = stack.enter_context(Postgres(work))
-        run = Run(build, pathlib.Path(work), postgres)
-        for state in STATES:
+        run = Run(options, pathlib.Path(work), postgres)
+        for state in options.states:
             run.visit(state)
-    if not run.rows:
-        raise SystemExit("bench: BENCH_ROWS matches no row; try 'socket tx.get|remote members'")
+    print(report.LEGEND)
     for side, costs in run.costs.items():
         report.print_worst_first(side, costs)
     if "baseline" in run.costs:
-        report.print_ratios(run.costs["baseline"], run.costs["build"], STATES)
+        report.print_ratios(run.costs["baseline"], run.costs["build"], options.states)
     print("", *(f"# not measured: {name} in {why}" for name, why in run.missing.items()), sep="\n")

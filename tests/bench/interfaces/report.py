@@ -7,6 +7,12 @@ from interfaces.rows import Row
 PAUSE_LIMIT_MS = 5
 # The growth in a state ten times as large that still counts as constant, and as linear.
 CONSTANT, LINEAR = 2, 10
+LEGEND = f"""
+# gap       above 1: a pause exceeds {PAUSE_LIMIT_MS} ms, or the growth exceeds {LINEAR} ({CONSTANT} for one item)
+# cpu_ms    CPU time of one call with filled caches, in the costliest state
+# first_ms  the same in the first pass
+# growth    cpu_ms in a large state, divided by cpu_ms in the state small
+# pause_ms  longest iteration of the event loop"""
 
 
 class Cost(NamedTuple):
@@ -34,9 +40,10 @@ def summary(row: Row, costs: dict[str, Cost]) -> tuple[float, str]:
                              if small and state != "small"})
     pause_ms, paused = largest({state: cost.pause_ms for state, cost in costs.items()})
     gap = max(pause_ms / PAUSE_LIMIT_MS, growth / (CONSTANT if row.is_item else LINEAR))
+    growth_text = f"{growth:.1f}" if growth else "-"
     return gap, (f"{row.name:30}{gap:6.2f}{max(cost.cpu_ms for cost in costs.values()):10.3f}"
                  f"{max(cost.first_cpu_ms for cost in costs.values()):10.3f}"
-                 f"{growth:7.1f} {grown:9}{pause_ms:8.1f} {paused}")
+                 f"{growth_text:>7} {grown:9}{pause_ms:8.1f} {paused}")
 
 
 def print_worst_first(side: str, costs: Costs) -> None:
@@ -48,7 +55,7 @@ def print_worst_first(side: str, costs: Costs) -> None:
 
 def print_ratios(baseline: Costs, build: Costs, states: list[str]) -> None:
     """Print the build's CPU time and elapsed time, divided by the baseline's."""
-    print(f"\n{'ratio of CPU/elapsed time':30}" + "".join(f"{state:>13}" for state in states))
+    print(f"\n{'build ÷ baseline: CPU/elapsed':30}" + "".join(f"{state:>13}" for state in states))
     for row, new in build.items():
         old = baseline.get(row, {})
         cells = (f"{new[s].cpu_ms / old[s].cpu_ms:.3f}/{new[s].wall_ms / old[s].wall_ms:.3f}"

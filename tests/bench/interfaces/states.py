@@ -131,6 +131,7 @@ def create(node: Node, size: Size, seed: int) -> None:
         end_votes(node)
         now_ms = int(node.call("node.status")["now_ms"])
     (node.folder / "items.json").write_text(json.dumps({
+        "writer": node.build,
         "genesis_hash": sender.genesis.hex(),
         "txs": [result["tx"] for result in history],
         "heights": [int(result["height"]) for result in history],
