@@ -348,7 +348,7 @@ void play_offers(struct sequence *s)
 {
 	struct offers *o = mem_alloc(sizeof(*o));
 	struct world *w = &o->c.w;
-	struct device devices[DEVICES_MAX];
+	struct device devices[DEVICES_MAX] = {0};
 
 	found(&o->c, s);
 	if (s->seed % (4 * (uint64_t)SEED_OF_SECRET_VOTES) == 0)
