@@ -359,20 +359,21 @@ static enum err send(struct load *l, struct bulk_run *run)
 	return bulk_send(&l->bulk, run, &l->text);
 }
 
-static enum err make_proposals(struct load *l)
+#define PROPOSALS_AT_ONCE 32u
+
+/* A refused proposal leaves its nonce unused, so later ones would time out. */
+static enum err propose_some(struct load *l, const struct secret_key *key,
+			     uint64_t nonce, uint32_t from)
 {
 	static const char TITLE[] = "A question for the load";
-	struct bulk_run run = {.what = "proposals", .in_flight = 32};
-	struct secret_key *key;
-	uint64_t nonce;
-	enum err e = count_proposals(l);
+	struct bulk_run run = {.what = "proposals",
+			       .in_flight = PROPOSALS_AT_ONCE};
+	const uint32_t left = l->proposal_count - from;
+	const uint32_t count =
+		left < PROPOSALS_AT_ONCE ? left : PROPOSALS_AT_ONCE;
+	enum err e = ERR_OK;
 
-	if (!e)
-		e = take_key(l, 0, &key, &l->text);
-	if (e)
-		return e;
-	e = next_nonce(l, key, &nonce);
-	for (uint32_t i = 0; !e && i < l->proposal_count; i++) {
+	for (uint32_t i = 0; !e && i < count; i++) {
 		struct payload payload = {.kind = PAYLOAD_SUBMIT};
 
 		payload.submit.type = TYPE_STANDARD;
@@ -381,14 +382,13 @@ static enum err make_proposals(struct load *l)
 						      sizeof(TITLE) - 1};
 		e = bulk_add(&l->bulk, key, nonce + i, &payload, &l->text);
 	}
-	secret_key_free(&key);
 	if (!e)
 		e = send(l, &run);
 	if (!e && run.unknown > 0)
 		e = err_set(&l->text, ERR_TIMEOUT,
 			    "the outcome of some proposals is unknown");
-	for (uint32_t i = 0; !e && i < l->proposal_count; i++) {
-		l->proposals[i] = l->bulk.items[i].proposal;
+	for (uint32_t i = 0; !e && i < count; i++) {
+		l->proposals[from + i] = l->bulk.items[i].proposal;
 		if (l->bulk.items[i].code == ERR_BYTE_BUDGET)
 			e = err_set(&l->text, ERR_BYTE_BUDGET,
 				    LAB_BUDGET_ADVICE);
@@ -406,6 +406,24 @@ static enum err make_proposals(struct load *l)
 				l->proposal_count);
 	}
 	bulk_clear(&l->bulk);
+	return e;
+}
+
+static enum err make_proposals(struct load *l)
+{
+	struct secret_key *key;
+	uint64_t nonce;
+	enum err e = count_proposals(l);
+
+	if (!e)
+		e = take_key(l, 0, &key, &l->text);
+	if (e)
+		return e;
+	e = next_nonce(l, key, &nonce);
+	for (uint32_t i = 0; !e && i < l->proposal_count;
+	     i += PROPOSALS_AT_ONCE)
+		e = propose_some(l, key, nonce + i, i);
+	secret_key_free(&key);
 	return e ? e
 		 : lab_wait_voting(&l->lab, l->proposals, l->proposal_count,
 				   &l->text);

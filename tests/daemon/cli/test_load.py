@@ -158,6 +158,12 @@ def test_load_names_the_budget(context):
                        "account.bytes_per_epoch")])
 
 
+def test_load_names_the_limit_of_open_proposals(context):
+    """More proposals than an account has nonces, of which the network accepts three."""
+    net = context.network(validators=1)
+    refuses(net.cli, [(["load", "--network", net.folder, "--txs", "30000"], 1, "proposal.max_open")])
+
+
 @pytest.mark.parametrize("phase", ["spawn", "start", "load"])
 def test_an_interrupt_stops_the_temporary_network(context, phase):
     place = pathlib.Path(context.folder, "tmp")
