@@ -4,7 +4,7 @@
 
 #define STEPS(...) ((const struct visit_step[]){__VA_ARGS__, {0, NULL, NULL}})
 
-#define MEMBER	 "member.get", "{'account':'$A','proof':false}"
+#define MEMBER	 "member.get", "{'account':'$A','proof':false,'old_key':true}"
 #define VOTER	 "voter.get", "{'account':'$A','proof':false}"
 #define NETWORK	 "network.get", "{}"
 #define PROPOSAL "proposal.get", "{'proposal':$P,'proof':false}"
