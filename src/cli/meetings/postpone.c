@@ -168,9 +168,20 @@ static int copy_agenda(struct postponing *x)
 	return failed;
 }
 
+static bool is_outside_limits(const struct postponing *x)
+{
+	const json_t *limits = json_object_get(x->outlook, "postponement");
+
+	return json_is_object(limits) &&
+	       (x->call.starts_ms < json_get_number(limits, "earliest_ms") ||
+		x->call.starts_ms > json_get_number(limits, "latest_ms"));
+}
+
 static int read_outlook(struct postponing *x, bool checks_date)
 {
 	json_t *params = cli_params_number("meeting", x->number);
+	const bool is_outside = checks_date && is_outside_limits(x);
+	struct admin_error error;
 
 	json_put_flag(params, "only_elections", x->only_elections);
 	if (checks_date) {
@@ -179,7 +190,15 @@ static int read_outlook(struct postponing *x, bool checks_date)
 	}
 	json_decref(x->outlook);
 	x->outlook = NULL;
-	return cli_call(x->cli, "meeting.outlook", params, &x->outlook);
+
+	const enum err err =
+		cli_ask(x->cli, "meeting.outlook", params, &x->outlook, &error);
+
+	/* The usual hint addresses a member who calls a second election. */
+	if (err == ERR_ELECTION_PENDING && is_outside)
+		(void)snprintf(error.hint, sizeof(error.hint),
+			       "give one of the permitted dates with --from");
+	return err ? cli_fail(x->cli, &error) : CLI_EXIT_OK;
 }
 
 /* The result borrows from `meeting`. */
@@ -656,6 +675,27 @@ static int refuse_shared_cancellation(const struct postponing *x)
 	return cli_fail_with(x->cli, ERR_WRONG_STATE, text.text, hint);
 }
 
+/* The last convener's options become the plan, because the ledger stores a
+ * request without its date and place. */
+static void show_other_requests(const struct postponing *x)
+{
+	const json_t *positions = json_object_get(x->meeting, "positions");
+	json_auto_t *own = json_key(&x->signer);
+
+	for (size_t i = 0; i < json_array_size(positions); i++) {
+		const json_t *row = json_array_get(positions, i);
+
+		if (json_get_flag(row, "cancels") &&
+		    !json_equal(json_object_get(row, "account"), own))
+			cli_note(x->cli,
+				 "%s has requested a postponement or "
+				 "cancellation; get their date and place, "
+				 "because the last convener's options apply",
+				 show_account(x->cli,
+					      json_get_text(row, "account")));
+	}
+}
+
 static int postpone(struct postponing *x)
 {
 	struct cli *cli = x->cli;
@@ -668,6 +708,8 @@ static int postpone(struct postponing *x)
 	if (!failed && x->is_cancellation && !x->next &&
 	    json_get_number(x->meeting, "conveners_needed") > 1)
 		return refuse_shared_cancellation(x);
+	if (!failed && !x->next && is_in_state(x->meeting, "announced"))
+		show_other_requests(x);
 	if (!failed && !x->next)
 		outlook_show_limits(cli, x->outlook);
 	if (!failed)

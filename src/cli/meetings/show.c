@@ -96,16 +96,21 @@ static const char *state_cell(struct cli *cli, const json_t *item)
 	return text;
 }
 
-static void show_position(struct cli *cli, const json_t *position)
+static void show_approval(struct cli *cli, const json_t *position)
+{
+	if (json_get_flag(position, "approves"))
+		printf("approved  by %s\n",
+		       show_account(cli, json_get_text(position, "account")));
+}
+
+static void show_requests(struct cli *cli, const json_t *position)
 {
 	const char *name =
 		show_account(cli, json_get_text(position, "account"));
 	const char *chair = json_get_text(position, "chair");
 
-	if (json_get_flag(position, "approves"))
-		printf("approved  by %s\n", name);
 	if (json_get_flag(position, "cancels"))
-		printf("cancel    requested by %s\n", name);
+		printf("request   to postpone or cancel, by %s\n", name);
 	if (*chair)
 		printf("new chair %s, chosen by %s\n", show_account(cli, chair),
 		       name);
@@ -131,7 +136,9 @@ static void show_notice(struct cli *cli, const json_t *m)
 	const size_t demands = json_array_size(json_object_get(m, "demands"));
 
 	for (size_t i = 0; i < json_array_size(positions); i++)
-		show_position(cli, json_array_get(positions, i));
+		show_approval(cli, json_array_get(positions, i));
+	for (size_t i = 0; i < json_array_size(positions); i++)
+		show_requests(cli, json_array_get(positions, i));
 	if (json_get_number(m, "announced_ms") > 0)
 		printf("notice    %s\n",
 		       show_time(json_get_number(m, "announced_ms")));

@@ -401,3 +401,18 @@ def test_preview_carries_the_hint_of_its_refusal(context: Context) -> None:
     actions = (b"\x01" + wallet.action_parameter(key, 6667).layout).hex()
     refusal = club.node.rpc("proposal.preview", type="constitutional", actions=actions)["error"]
     assert "submit each step" in refusal["hint"]
+
+
+@pytest.mark.slow
+def test_second_convener_learns_of_the_request_and_the_permitted_dates(context: Context) -> None:
+    club = new_club(context, 2)
+    club.run(*call(club, "--elect", "Board", "--privacy", "public"))
+    club.run("meeting", "approve", 1, "--as", "ben")
+    club.run("office", "stand", "Board", "--as", "cho")
+    club.expect_text(postpone(club, 1, 9), absent=["has requested"])
+    club.expect_text(("meeting", "show", 1),
+                     "approved  by ana\napproved  by ben\nrequest   to postpone or cancel, by ana\n")
+    club.expect_text((*postpone(club, 1, 10, "ben"), "--dry-run"), "ana has requested a postponement")
+    club.net.move_on(2 * DAY_S)
+    refusal = club.node.cli(*postpone(club, 1, 89, "ben"), expect=REFUSED).data["error"]
+    assert (refusal["name"], refusal["hint"]) == ("election_pending", "give one of the permitted dates with --from")
