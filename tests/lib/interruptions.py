@@ -174,6 +174,9 @@ class User:
             cut, errors = self.app.wait("the submission has ended", lambda: self.outcome(stage))
             print(f"{stage.send}: {cut}; {errors}")
             if not cut and any(self.shows(words) for words in REPEATED):
+                # After a reload, the app cannot know that a write with a lost response was the first to arrive.
+                if arrived is None and self.is_thorough and self.fates[0] == "retry":
+                    return values
                 assert arrived is not None, "a first request was refused as a repetition"
                 return arrived
             if not cut and stage.is_done():
