@@ -1,5 +1,6 @@
 // The fields of an election to the council or of the registrars.
 import { h } from "../lib/dom.js";
+import { Mistake } from "../lib/mistake.js";
 import { session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { link, quiet } from "../parts/basics.js";
@@ -19,6 +20,8 @@ export function officeFields(_context, draft) {
 	const office = select(
 		"office",
 		[
+			// A preselected council would give its powers to a board that a club elects here by mistake.
+			...(draft || session.client.token ? [] : [["", ""]]),
 			["council", t("kind.council")],
 			...(session.client.token ? [] : [["registrars", t("kind.registrars")]]),
 			...(draft?.office && !hasPowers(draft.office) ? [[draft.office, draft.office]] : []),
@@ -64,6 +67,7 @@ export function officeFields(_context, draft) {
 		update,
 		checkNames: () => picker.checkNames(),
 		read({ seats }) {
+			if (!office.value) throw new Mistake("form.empty", {}, office);
 			picker.read();
 			const needed = readWhole(threshold, seats, Math.floor(seats / 2) + 1);
 			return {

@@ -6,7 +6,7 @@ import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
 import { ask, parameters, send, sender, session } from "../lib/session.js";
 import { isSame, UnsentInput } from "../lib/unsent.js";
-import { loadSealedPhrases } from "../lib/voting.js";
+import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { locale, t, term } from "../lib/words.js";
 import { autosave, changed, forgetInput } from "../parts/autosave.js";
 import { fold, notice, quiet } from "../parts/basics.js";
@@ -17,8 +17,9 @@ import { hasPowers, officeName, officePowers } from "../parts/office-rules.js";
 import { overlapNotices, overlapsOf } from "../parts/overlaps.js";
 import { Picker } from "../parts/picker.js";
 import { shortVoteNote } from "../parts/short-vote.js";
-import { nominationMs, routineElection } from "../protocol/offices.js";
+import { keepsDates, nominationMs, routineElection } from "../protocol/offices.js";
 import { encodeActions } from "../protocol/actions.js";
+import { PRIVACY_MODES } from "../protocol/proposal.js";
 import { ModeField, permittedModes } from "../sealed/mode.js";
 
 /** @import { Action } from "../lib/answers.js" */
@@ -79,10 +80,17 @@ export async function callForm(office) {
 	if (office.proposal && !(office.nominations_end_ms && (await isProtected()))) return null;
 	const [starts, ends] = ["starts", "ends"].map((name) => input(name, { type: "datetime-local" }));
 	const mode = await modeField(election.type, election.actions);
-	const fields = [
-		h("p", "", office.proposal
-			? t("office.replaceHint")
-			: t("office.callHint", { count: election.actions[0].seats })),
+	const [{ seats }] = election.actions;
+	const pending = office.proposal ? await readProposal(`${office.proposal}`) : null;
+	const onlyHides = pending !== null && keepsDates(office, seats, pending);
+	if (onlyHides) {
+		const modes = mode.modes.filter((each) => PRIVACY_MODES.indexOf(each) > PRIVACY_MODES.indexOf(pending.privacy ?? "public"));
+		if (!modes.length || seats > Number(pending.election?.seats)) return null;
+		mode.offersPublic = false;
+		mode.permit(modes);
+	}
+	const fields = onlyHides ? [h("p", "", t("office.hideHint")), mode.element, await depositNote()] : [
+		h("p", "", office.proposal ? t("office.replaceHint") : t("office.callHint", { count: seats })),
 		field(t("office.opens"), starts),
 		field(t("office.closes"), ends, t("office.datesHint")),
 		quiet(await shortestPeriods(office, election.type)),
@@ -91,7 +99,7 @@ export async function callForm(office) {
 		await depositNote(),
 	];
 	return fold(
-		t(office.proposal ? "office.replace" : "office.call"),
+		t(onlyHides ? "office.hide" : office.proposal ? "office.replace" : "office.call"),
 		form(`call-${office.office}`, fields, submit(t(office.proposal ? "propose.submit" : "office.openNominations")), () =>
 			propose({
 				...election,

@@ -20,6 +20,7 @@ import { decodeAccount, recordKey } from "./records.js";
  *   endorsed: {account: string, endorsers: number}[]}} Office */
 
 const DEFAULT_NOMINATION_MS = 3 * 86_400_000;
+const TIMELY_MS = 30 * 86_400_000;
 const FIRST_NAMED_SLOT = 2;
 const SLOTS = 32;
 const SEATS_MAX = 32;
@@ -53,6 +54,16 @@ export function meetingElection(row, startsMs, seats) {
 	if (!all || all.type !== "standard" || seats === "all") return all;
 	// Any number below the office's seats stands for those that will be due.
 	return routineElection(row, startsMs) ?? { ...all, actions: [{ ...all.actions[0], seats: 1 }] };
+}
+
+/** Whether a new call for `seats` cannot move the office's pending election: SPEC offices 2.
+ * @param {Office} row @param {number} seats
+ * @param {{meeting?: number | null, voting_end_ms: Integer | null, election?: {seats?: number}}} pending */
+export function keepsDates(row, seats, pending) {
+	if (pending.meeting) return true;
+	if (["council", "registrars"].includes(row.office) || seats > Number(pending.election?.seats)) return false;
+	const handoverMs = Math.min(...row.holders.map((seat) => (seat.account && !seat.appointed ? Number(seat.ends_ms) : 0)));
+	return Number(pending.voting_end_ms) <= Math.max(handoverMs, Number(row.called_ms) + TIMELY_MS);
 }
 
 /** The shortest time from a call to its opening: SPEC offices 2.

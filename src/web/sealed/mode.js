@@ -63,6 +63,7 @@ export class ModeField {
 	element = field(t("mode.label"), this.control, this.hint);
 	/** @type {string[]} */
 	modes = [];
+	offersPublic = true;
 
 	/** @param {string[]} modes as for `permit`
 	 * @param {{chosen?: string, actions?: Action[]}} [known] The mode of a draft, and the actions
@@ -79,13 +80,13 @@ export class ModeField {
 	}
 
 	/** A hidden mode stays selected even if it is no longer permitted, so that a vote cannot
-	 * become public unnoticed. "Public" is always offered, because a repair may be public.
+	 * become public unnoticed. "Public" is offered by default, because a repair may be public.
 	 * @param {string[]} modes with the default first */
 	permit(modes) {
 		const [usual = "public"] = modes;
 		const shown = this.control.value;
 		const mode = this.chosen ?? (usual === "public" && shown ? shown : usual);
-		const offered = PRIVACY_MODES.filter((each) => [...modes, mode, "public"].includes(each));
+		const offered = PRIVACY_MODES.filter((each) => [...modes, mode, this.offersPublic && "public"].includes(each));
 		this.modes = modes;
 		fill(this.control, offered.map((value) => h("option", { value }, term("mode", value))));
 		this.control.value = mode;

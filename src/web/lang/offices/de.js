@@ -33,6 +33,8 @@ const phrases = {
 	"office.create": "Amt anlegen",
 	"office.defineVote": "Die Abstimmung über diese Regeln",
 	"office.defineTime": "Dauer bis zum Inkrafttreten: {time}.",
+	"office.hide": "Wahl vertraulicher abhalten",
+	"office.hideHint": "Termine und Kandidaturen bleiben.",
 	"office.replace": "Wahl vorziehen oder vertraulicher abhalten",
 	"office.replaceHint": "Ihre Wahl muss mindestens einen Tag früher enden oder vertraulicher sein. Die Kandidaturen bleiben. Auch die Termine bleiben, wenn Sie nur mehr Vertraulichkeit verlangen oder ein Amt ohne Befugnisse binnen 30 Tagen nach der Ansetzung oder vor der Übergabe gewählt wird.",
 	"office.dismiss": "Abberufung beantragen",

@@ -31,6 +31,8 @@ const phrases = {
 	"office.create": "Create the office",
 	"office.defineVote": "The vote on these rules",
 	"office.defineTime": "Time until they can take effect: {time}.",
+	"office.hide": "Make the election more private",
+	"office.hideHint": "The dates and the candidates stay.",
 	"office.replace": "Make the election earlier or more private",
 	"office.replaceHint": "Your call must end at least a day earlier, or be more private. The candidates stay. So do the dates if you only ask for more privacy, or if an office without powers is elected within 30 days of the call or before the handover.",
 	"office.dismiss": "Propose a dismissal",

@@ -33,6 +33,8 @@ const phrases = {
 	"office.create": "Crear el cargo",
 	"office.defineVote": "La votación sobre estas reglas",
 	"office.defineTime": "Plazo hasta su entrada en vigor: {time}.",
+	"office.hide": "Hacer la elección más privada",
+	"office.hideHint": "Se mantienen las fechas y las candidaturas.",
 	"office.replace": "Adelantar la elección o hacerla más privada",
 	"office.replaceHint": "Su convocatoria debe terminar al menos un día antes o ser más privada. Se mantienen las candidaturas. También las fechas, si solo pide más privacidad o si un cargo sin poderes se elige en los 30 días siguientes a la convocatoria o antes del relevo.",
 	"office.dismiss": "Proponer una destitución",

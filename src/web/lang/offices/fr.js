@@ -33,6 +33,8 @@ const phrases = {
 	"office.create": "Créer la fonction",
 	"office.defineVote": "Le vote sur ces règles",
 	"office.defineTime": "Délai avant leur entrée en vigueur : {time}.",
+	"office.hide": "Rendre l’élection plus confidentielle",
+	"office.hideHint": "Les dates et les candidatures restent.",
 	"office.replace": "Avancer l’élection ou la rendre plus confidentielle",
 	"office.replaceHint": "Votre élection doit finir au moins un jour plus tôt ou être plus confidentielle. Les candidatures restent. Les dates aussi, si vous demandez seulement plus de confidentialité, ou si une fonction sans pouvoirs est pourvue dans les 30 jours suivant la convocation ou avant la passation.",
 	"office.dismiss": "Proposer une révocation",

@@ -219,11 +219,12 @@ def propose_election(user: User) -> None:
     user.app.go("/propose?election=office")
     values = user.complete(Stage({
         "title": text(user, "[name=title]"), "candidates": people(user, "Candidates", 2),
+        "office": one_of(user, "[name=office]", "council", "registrars"),
         "seats": one_of(user, "[name=seats]", "1", "2"),
     }, "Submit for a vote", lambda: user.is_at("/proposal/"), has_preview=True))
     shown = user.node.rpc("proposal.get", proposal=only_new(before, proposals(user)))
     election, = shown["actions"]
-    assert values == {"title": shown["title"], "seats": str(election["seats"]),
+    assert values == {"title": shown["title"], "seats": str(election["seats"]), "office": election["office"],
                       "candidates": sorted(option["label"] for option in election["options"])}
     run(user.net, "proposal", "cancel", shown["proposal"], "--as", "ana", "--yes")
 

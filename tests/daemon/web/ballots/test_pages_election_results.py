@@ -95,6 +95,7 @@ def create_office(app: App, net: Network) -> int:
     app.look("election-purposes", "Divide a budget")
     app.press("Fill an office")
     app.enter("Title", "The new council")
+    app.choose("Office", "council")
     for name in ("ben", "cho"):
         app.pick("Candidates", name)
     app.enter("Seats", "2")

@@ -2,6 +2,7 @@
 
 import pytest
 
+from lib import meetings
 from lib.app import DAY_S, App, account, run
 from lib.club import LONG_EPOCH, URL
 from lib.context import Context
@@ -54,6 +55,10 @@ def choose_method(app: App) -> None:
         return str(app.value("[name=method]:checked"))
 
     app.go("/propose?election=office")
+    app.enter("Title", "Board")
+    app.pick("Candidates", "ben")
+    app.refuses("Preview", "Please fill this in")
+    app.lacks("veto")
     assert method() == "meek"
     app.choose("Seats", "10")
     assert method() == "stv"
@@ -86,6 +91,33 @@ def test_pages_changes_to_offices(context: Context) -> None:
         change_rules(app, net)
         choose_method(app)
         resign(app, net)
+
+
+def test_pages_offer_only_a_replacement_that_works(context: Context) -> None:
+    """A timely election and a meeting's item can only become more private."""
+    net = cooperative(context, 1, NO_HALTS, "members.protection=1", "meeting.notice_ms=0",
+                      "standard.delay_max_ms=365d", "office.privacy=7", office="Board seats=2 term=1y")
+    board = "#office-Board"
+
+    def offers() -> bool:
+        app.go("/offices")
+        app.wait_text("Go to the election", board)
+        return "Make the election" in app.text(board)
+
+    run(net, "office", "elect", "Board", "--as", "ben", "--title", "Board", "--privacy", "public")
+    with App(context, net) as app:
+        app.sign_in("ana")
+        assert offers()
+        app.press("Make the election more private", board)
+        app.lacks("Voting ends")
+        app.lacks("Public")
+        app.press("Submit", board)
+        app.says("Your proposal is submitted")
+        assert net.nodes[0].rpc("proposal.get", proposal=2)["privacy"] == "secret"
+        assert not offers()
+        run(net, "meeting", "call", "--as", "ana", "--title", "Spring", "--elect", "Board",
+            "--from", meetings.date_in(net, 50 * DAY_S))
+        assert not offers()
 
 
 def test_pages_real_end_and_hopeless_vote(context: Context) -> None:
