@@ -311,6 +311,14 @@ static void digest(struct admin_conn *c)
 		ev_io_stop(c->server->loop, &c->read_io);
 }
 
+bool conn_serve_waiting(struct admin_conn *c)
+{
+	if (c->in_scanned >= c->in_size)
+		return false;
+	digest(c);
+	return true;
+}
+
 static void on_more(struct ev_loop *loop, ev_timer *w, int events)
 {
 	struct admin_conn *c = w->data;

@@ -542,6 +542,10 @@ static void on_replay(struct ev_loop *loop, ev_timer *w, int events)
 	for (unsigned n = 0; n < BLOCKS_A_TURN; n++) {
 		if (!s->replayed.sub) {
 			sub = next_hungry(s, &c);
+			/* A slice rarely ends between two blocks, so requests
+			 * would otherwise wait for the end of the replay. */
+			if (sub && conn_serve_waiting(c))
+				sub = next_hungry(s, &c);
 			if (!sub)
 				return;
 			s->fed = sub->id;

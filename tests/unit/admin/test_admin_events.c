@@ -104,13 +104,14 @@ static void a_large_block_is_sent_in_slices_before_any_response(void **state)
 	uint64_t seq = 0;
 
 	f->more_ballots = 20000;
-	subscribe(f, c, "\"from_height\":10");
-	expect_event(f, c, ++seq, "block", 10);
+	subscribe(f, c, "\"from_height\":9");
+	expect_event(f, c, ++seq, "block", 9);
 	assert_non_null(f->server->replayed.conn);
 	say(c, "{\"jsonrpc\":\"2.0\",\"id\":2,\"method\":\"none\"}\n");
 	for (uint32_t i = 0; i <= f->more_ballots; i++)
-		expect_event(f, c, ++seq, "ballot", 10);
+		expect_event(f, c, ++seq, "ballot", 9);
 	expect_error(f, c, ERR_RPC_METHOD);
+	expect_event(f, c, ++seq, "block", 10);
 	admin_client_close(&c);
 	subscribe(f, leaving, "\"from_height\":10");
 	expect_event(f, leaving, 1, "block", 10);
