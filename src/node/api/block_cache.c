@@ -170,6 +170,21 @@ static enum err build_block(struct block_cache *cache, struct entry *entry)
 	return ERR_OK;
 }
 
+/* A receipt can need hundreds of headers. Their complete blocks would far
+ * exceed CACHE_BYTES before the request ends. */
+static enum err build_header(struct block_cache *cache, struct entry *entry)
+{
+	struct loaded_block loaded;
+	const enum err e =
+		blockstore_load(cache->store, &loaded, entry->key.height);
+
+	if (e)
+		return e;
+	entry->part.block.header = loaded.block.header;
+	loaded_block_fini(&loaded);
+	return ERR_OK;
+}
+
 static enum err build_batch(struct block_cache *cache, struct entry *entry)
 {
 	struct batch *batch = &entry->part.batch;
@@ -256,6 +271,8 @@ static enum err build(struct block_cache *cache, struct entry *entry,
 	switch (entry->key.kind) {
 	case PART_BLOCK:
 		return build_block(cache, entry);
+	case PART_HEADER:
+		return build_header(cache, entry);
 	case PART_BATCH:
 		return build_batch(cache, entry);
 	case PART_BATCH_TREE:

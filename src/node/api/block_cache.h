@@ -20,6 +20,7 @@
 struct part_key {
 	enum part_kind {
 		PART_BLOCK,
+		PART_HEADER,	 /* only `block.header` is set */
 		PART_BATCH,	 /* `number` is its index in the block */
 		PART_BATCH_TREE, /* likewise */
 		PART_RESULTS_TREE,

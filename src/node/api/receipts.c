@@ -69,15 +69,17 @@ static enum err add_transaction(struct making *m)
 /* Those of the blocks from its own to `last`. */
 static enum err add_headers(struct making *m, uint64_t last)
 {
-	for (uint64_t h = m->block->header.height; h <= last; h++) {
+	const uint64_t own = m->block->header.height;
+
+	for (uint64_t h = own; h <= last; h++) {
+		const struct part_key key = {
+			h == own ? PART_BLOCK : PART_HEADER, h, 0};
 		const struct block_part *part;
 		enum err e;
 
 		if (m->receipt.header_count == RECEIPT_HEADERS_MAX)
 			return ERR_NOT_FOUND;
-		e = block_cache_get(m->cache, &part,
-				    (struct part_key){PART_BLOCK, h, 0},
-				    PART_ANY_COST);
+		e = block_cache_get(m->cache, &part, key, PART_ANY_COST);
 		if (e != ERR_OK)
 			return e;
 		m->headers[m->receipt.header_count++] = part->block.header;
