@@ -16,7 +16,7 @@ function withProxyAsDelegate(vote) {
 	const { proxy: to, proxy_name: to_name = null } = vote.ballot ?? {};
 	if (!to) return vote;
 	const part = { to, to_name, carrier: to, carrier_name: to_name, stake: "0", choice: "hidden" };
-	return { ...vote, ballot: null, lent: [part] };
+	return { ...vote, ballot: null, lent: [part], represented: true };
 }
 
 /** Returns nothing for a replaced key that has no part in the vote.

@@ -12,6 +12,10 @@ import { recall, remember } from "../lib/storage.js";
  * @param {Entry | undefined} entry */
 export const wasAdmitted = (entry) => Boolean(recall(`admitted ${entry?.account}`));
 
+/** Whether the key has had access while its recovery was pending. The site reports no reason when that access ends.
+ * @param {Entry} entry */
+export const wasApproved = (entry) => Boolean(recall(`approved ${entry.account}`));
+
 let hasMembersSettings = false;
 
 /** Whether a response has the headers of a members-only site. @param {Headers | null} headers */
@@ -36,10 +40,10 @@ export async function resume() {
 
 /** Call whenever the site has admitted this device. */
 export async function unlock() {
-	const { entry, me } = session;
+	const { entry, me, pending } = session;
 	privateSite.isLocked = false;
 	remember("private", { clockOffsetMs: access.clockOffsetMs });
-	if (me && entry?.replaces) remember(`admitted ${entry.account}`, true);
+	if ((me || pending) && entry?.replaces) remember(`${me ? "admitted" : "approved"} ${entry.account}`, true);
 	if (!hasMembersSettings) await loadSite(access);
 	hasMembersSettings = true;
 }

@@ -8,8 +8,9 @@ import { t } from "../lib/words.js";
 import { backupCard } from "../me/keyfile.js";
 import { delayNotice, requestBox } from "../me/lost-link.js";
 import { keyCode } from "../parts/acts.js";
-import { card } from "../parts/basics.js";
+import { card, link, notice, quiet } from "../parts/basics.js";
 import { request } from "../protocol/http.js";
+import { wasApproved } from "./admission.js";
 
 /** @import { Entry } from "../lib/keyring.js" */
 
@@ -41,9 +42,13 @@ customElements.define("gov-await-access", AwaitAccess);
 export async function pendingRequest(entry, old) {
 	const { account } = entry;
 	const proof = await proofFor(network(), entry, old);
+	const isStopped = wasApproved(entry);
 	return [
 		h("h1", "", t("lost.title")),
-		await delayNotice(),
+		isStopped
+			? notice("bad", h("strong", "", t("private.stopped")), h("p", "", t("private.insist")), link("/me/sign-in?back=%2Fme%2Frekey", t("lost.stolen")))
+			: await delayNotice(),
+		!isStopped && quiet(t("private.maybeStopped"), " ", t("private.insist")),
 		card(
 			"request",
 			t("lost.request"),

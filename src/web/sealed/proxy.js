@@ -38,7 +38,7 @@ export class ProxyDuties {
 
 	async read() {
 		const account = session.replaced ? session.entry?.account : voter()?.account;
-		if (account && !session.pending) this.members = await askRows("proxy.list", "members", { proposal: this.proposal, account });
+		if (account) this.members = await askRows("proxy.list", "members", { proposal: this.proposal, account });
 	}
 
 	/** A node could otherwise exchange the names, and so the choices, of two members. The latest
@@ -67,8 +67,9 @@ export class ProxyDuties {
 	 * @param {Place} place @param {Choice} [chosen] the choice that is shown above the step */
 	prompt(place, chosen) {
 		const waiting = this.members.filter((each) => !this.hasBallot(each));
-		const member = waiting.find(({ can_cast }) => can_cast);
-		if (!member) return waiting.length > 0 && h("p", "", t(place.standing.obstacle ? "proxy.barred" : "proxy.omitted", { count: waiting.length }));
+		// The list is that of the account's old key. A pending key casts no ballot as a proxy.
+		const member = !session.pending && waiting.find(({ can_cast }) => can_cast);
+		if (!member) return waiting.length > 0 && h("p", "", t(place.standing.obstacle || session.pending ? "proxy.barred" : "proxy.omitted", { count: waiting.length }));
 		const mark = () => place.markFor(member, heading(member));
 		const buttons = chosen
 			? [submit(t("proxy.same")), button(t("proxy.other"), mark)]
@@ -85,7 +86,7 @@ export class ProxyDuties {
 			const label = rich(this.hasBallot(member) ? "proxy.changeFor" : "proxy.voteFor", { name });
 			return button(h("span", "", label), () => place.markFor(member, heading(member)), "entry");
 		});
-		return rows.length > 0 && fold(t("proxy.members", { count: rows.length }), rows);
+		return rows.length > 0 && !session.pending && fold(t("proxy.members", { count: rows.length }), rows);
 	}
 }
 

@@ -129,6 +129,25 @@ const phrases = {
 	"rekey.title": "Replace my key",
 	"rekey.wallet": "The linked wallet {address} can also replace your new key. If it is not yours, change the link afterwards.",
 	"rekey.what": "Replace your key if somebody else may have it, or to get a passkey. Your other devices and your old recovery code, key file and passkey then work only in appeals.",
+
+	"private.title": "Members only",
+	"private.what": "Only members of {name} can read this site.",
+	"private.invitation": "This invitation has been used or replaced, has expired or awaits approval. If you have not joined, use your newest link or contact the sender.",
+	"private.former": "The key on this device has no access. Either your membership has ended, or the key was replaced or never belonged to a member. If you did not expect this, contact a registrar immediately.",
+	"private.restored": "The server was restored from older data. If you joined after {time}, your joining and your ballots were lost: open your invitation link and vote again. If the link fails, or you replaced your key after that time, contact a registrar.",
+	"private.appealOffer": "Did this happen against your will?",
+	"private.appealKey": "Your account has a new key.",
+	"private.appealLeft": "Your membership was ended with your key.",
+	"private.appealHow": "You can appeal until {time}. The members then vote on undoing this, and you can read the site until they have decided.",
+	"private.badPass": "The site could not verify this device’s key. Its server may be set up incorrectly. Send the technical details to your organisation.",
+	"private.check": "Check again",
+	"private.unlock": "Continue with my passkey",
+	"private.lostHow": "Ask one of your guardians or a registrar for a recovery link, and open it on this device.",
+	"private.lostReply": "Let a registrar or your guardians scan this, or send them the link and call them. Then read out the code.",
+	"private.feed": "These addresses are personal: anybody who has one can read the titles and dates of votes, and your notices. They cannot be used to vote. They work until {time}, unless your key or your membership ends earlier.",
+	"private.stopped": "Your request was approved, but has been stopped since. Either the old key objected, or the approval was withdrawn.",
+	"private.maybeStopped": "If you get no access in the stated time after the approval, the old key may have stopped your request.",
+	"private.insist": "If the old key was stolen, ask your guardians or the registrars to open the link below again and insist. You then normally wait 14 days.",
 };
 
 export default phrases;

@@ -8,7 +8,7 @@ from lib.app import DAY_S, App, account, open_vote, run
 from lib.basics import wait_until
 from lib.context import Context
 from lib.meetings import date_in
-from lib.pages import cooperative, keep_code, vouch
+from lib.pages import cooperative, keep_code, open_menu, vouch
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 PROTECTED = ("members.protection=1", f"register.probation_ms={30 * DAY_S * 1000}",
@@ -119,13 +119,61 @@ def test_proxies_of_a_secret_vote(context: Context) -> None:
         app.says("dev has not voted for you yet")
 
         key = request_key(app, "dev")
+        app.go(f"/proposal/{number}")
+        app.says("You cannot vote as a proxy here: 1 member must vote personally")
+        app.lacks("Now vote for")
         await_recovery(app, "dev", key)
+        app.driver.refresh()
         app.go(f"/proposal/{number}")
         app.says("You cannot vote as a proxy here: 1 member must vote personally")
         app.lacks("Now vote for")
         use_key(app, account(net, "cho"))
         app.go("/")
         app.says("dev cannot vote for you here")
+
+
+def test_ballot_of_a_secret_proxy_settles_the_vote(context: Context) -> None:
+    net = cooperative(context, 1, *PROTECTED)
+    run(net, "delegate", "set", "dev", "--as", "cho")
+    number = open_vote(net, "ben", "The roof", "--privacy", "secret")
+    run(net, "vote", number, "for", "--only", "cho", "--as", "dev")
+    with App(context, net) as app:
+        app.sign_in("cho")
+        app.go("/")
+        app.wait_text("dev has voted on your behalf", "#represented")
+        app.lacks("needs your vote")
+
+
+def test_stopped_request_on_a_members_only_site(context: Context) -> None:
+    """The objection ends the new key's access, so the node cannot report it."""
+    net = cooperative(context, 1, *PROTECTED, settings=["http.access=members"])
+    open_vote(net, "ben", "The roof")  # Names are proven only from the first checkpoint on.
+    with App(context, net) as app:
+        app.sign_in("ana")
+        open_menu(app, "dev")
+        app.press("New phone")
+        app.go(app.value("[name=link]"))
+        app.press("Make a new key")
+        app.says("the old key may have stopped your request")
+        link = app.value("[name=link]")
+        key = link.split("/")[-3]
+        app.sign_in("ana")
+        vouch(app, link)
+        use_key(app, key)
+        app.go("/lost")
+        app.says("you can vote now")
+        run(net, "members", "object", 1, "--as", "dev")
+        app.driver.refresh()
+        app.look("private-stopped", "has been stopped since", "open the link below again and insist")
+        app.lacks("you can vote immediately")
+        link = app.value("[name=link]")
+        app.sign_in("ana")
+        vouch(app, link, "Insist on the new key")
+        net.move_on(14 * DAY_S + 1)
+        wait_until("the key is replaced", 60, lambda: net.nodes[0].rpc("member.get", name="dev")["account"] == key)
+        use_key(app, key)
+        app.go("/lost")
+        app.says("You have access to your account again")
 
 
 def test_proxies_of_a_public_vote(context: Context) -> None:
