@@ -110,7 +110,8 @@ static void fail_late(const struct admin_server *s, const struct pending *p)
 		e = older_unstored(&text);
 	else if (p->fetching)
 		e = err_set(&text, p->submitted ? ERR_REPLAY : ERR_TIMEOUT,
-			    "still waiting for peers that retain older blocks");
+			    "still waiting for older blocks, from a peer or a "
+			    "busy worker");
 	else if (p->submitted)
 		s->backend->why_late(s->ctx, &text);
 	rpc_fail(p->conn, &p->id, e, text.text, 0);
