@@ -5,7 +5,7 @@ import { download, fill, focusOn, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { HIDDEN } from "../lib/hidden.js";
 import { Mistake } from "../lib/mistake.js";
-import { failedImport } from "../lib/on-demand.js";
+import { failedImport, loadPagePhrases } from "../lib/on-demand.js";
 import { reload } from "../lib/route.js";
 import { ask, findMember, noneIf, session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
@@ -304,6 +304,7 @@ async function showFile(chosen) {
 
 /** @param {Route} route */
 export default async function receiptView({ args: [first, account] }) {
+	await loadPagePhrases();
 	if (!first) return [h("h1", "", t("receipt.check")), fromFile()];
 	return [
 		h("h1", "", t("receipt.title")),

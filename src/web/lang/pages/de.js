@@ -177,6 +177,22 @@ const phrases = {
 	"recover.notYou": "Nur die Vertrauenspersonen des Mitglieds und die Registerführung können zustimmen.",
 	"recover.own": "Diese Anfrage gäbe Ihr eigenes Konto einem neuen Schlüssel. Sie können sie hier nicht bestätigen.",
 	"recover.what": "Eine solche Anfrage kann jeder stellen, und der neue Schlüssel gibt vollen Zugriff auf das Konto. Sprechen Sie selbst mit dem Mitglied, bevor Sie zustimmen.",
+
+	"receipt.unchecked": "Ob die Stimme noch zählt, konnte es nicht prüfen.",
+	"receipt.checked": "Dieses Gerät hat die Unterschrift der Stimme und die der Prüfserver ({signers} von {validators}) geprüft.",
+	"receipt.counted": "Gezählt",
+	"receipt.false": "Diese Datei ist weder eine gültige Quittung noch ein gültiges Protokoll. Sie wurde verändert, stammt aus einem anderen Netzwerk oder hat ein anderes Format.",
+	"receipt.file": "Quittungsdatei oder Abstimmungsprotokoll (.html, .json)",
+	"receipt.genuine": "Die Quittung ist echt",
+	"receipt.id": "Kennung",
+	"receipt.json": "Als JSON speichern",
+	"receipt.unknownKind": "Die Quittung ist echt, aber diese Version der App kann ihren Inhalt nicht anzeigen.",
+	"receipt.noBallot": "Die Quittung ist echt, betrifft aber keine Stimmabgabe.",
+	"receipt.offline": "Die gespeicherte Quittung prüft sich selbst, ohne Verbindung.",
+	"receipt.refused": "Das Netzwerk hat diese Stimme abgelehnt. Sie zählt nicht.",
+	"receipt.save": "Quittung speichern",
+	"receipt.time": "Eingetragen",
+	"receipt.voter": "Mitglied",
 };
 
 export default phrases;

@@ -175,6 +175,22 @@ const phrases = {
 	"recover.notYou": "Only this member’s guardians and the registrars can approve this.",
 	"recover.own": "This request would give your own account to a new key, so you cannot approve it here.",
 	"recover.what": "Anybody can send a request like this, and the new key gives full control of the account. Call or meet the member before you approve.",
+
+	"receipt.unchecked": "It could not check whether the ballot still counts.",
+	"receipt.checked": "This device has checked the voter’s signature and those of the servers that keep the record ({signers} of {validators}).",
+	"receipt.counted": "Counted",
+	"receipt.false": "This file is not a valid receipt or vote record. It was altered, is from another network, or is a different kind of file.",
+	"receipt.file": "Receipt file or vote record (.html, .json)",
+	"receipt.genuine": "The receipt is genuine",
+	"receipt.id": "Reference",
+	"receipt.json": "Save as JSON",
+	"receipt.unknownKind": "This receipt is genuine, but this version of the app cannot show its transaction.",
+	"receipt.noBallot": "This receipt is genuine, but it is not for a ballot.",
+	"receipt.offline": "The saved receipt verifies itself when you open it, even offline.",
+	"receipt.refused": "The network refused this ballot. It does not count.",
+	"receipt.save": "Save the receipt",
+	"receipt.time": "Recorded",
+	"receipt.voter": "Voter",
 };
 
 export default phrases;

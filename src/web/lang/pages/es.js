@@ -177,6 +177,22 @@ const phrases = {
 	"recover.notYou": "Solo pueden aprobarlo sus personas de confianza y los registradores.",
 	"recover.own": "Esta solicitud daría su propia cuenta a una clave nueva, así que no puede aprobarla aquí.",
 	"recover.what": "Cualquiera puede enviar una solicitud así, y la clave nueva da control total de la cuenta. Llame o vea al miembro antes de aprobarla.",
+
+	"receipt.unchecked": "No ha podido comprobar si el voto sigue contando.",
+	"receipt.checked": "Este dispositivo comprobó la firma del votante y las de los servidores que llevan el registro ({signers} de {validators}).",
+	"receipt.counted": "Contado",
+	"receipt.false": "Este archivo no es un recibo ni un acta válidos. Fue alterado, es de otra red o es otro tipo de archivo.",
+	"receipt.file": "Archivo del recibo o acta de votación (.html, .json)",
+	"receipt.genuine": "El recibo es auténtico",
+	"receipt.id": "Referencia",
+	"receipt.json": "Guardar como JSON",
+	"receipt.unknownKind": "El recibo es auténtico, pero esta versión de la aplicación no puede mostrar su contenido.",
+	"receipt.noBallot": "El recibo es auténtico, pero no es de un voto.",
+	"receipt.offline": "El recibo guardado se comprueba solo, sin conexión.",
+	"receipt.refused": "La red rechazó este voto. No cuenta.",
+	"receipt.save": "Guardar el recibo",
+	"receipt.time": "Registrado",
+	"receipt.voter": "Votante",
 };
 
 export default phrases;

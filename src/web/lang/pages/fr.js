@@ -177,6 +177,22 @@ const phrases = {
 	"recover.notYou": "Seuls ses personnes de confiance et les responsables du registre peuvent approuver.",
 	"recover.own": "Cette demande donnerait votre propre compte à une nouvelle clé ; vous ne pouvez pas l’approuver ici.",
 	"recover.what": "N’importe qui peut envoyer une telle demande, et la nouvelle clé donne le contrôle total du compte. Appelez ou rencontrez le membre avant d’approuver.",
+
+	"receipt.unchecked": "Il n’a pas pu vérifier si le bulletin compte toujours.",
+	"receipt.checked": "Cet appareil a vérifié la signature du votant et celles des serveurs qui consignent les votes ({signers} sur {validators}).",
+	"receipt.counted": "Compté",
+	"receipt.false": "Ce fichier n’est ni un reçu ni un procès-verbal valide. Il a été modifié, vient d’un autre réseau ou est d’un autre type.",
+	"receipt.file": "Fichier du reçu ou procès-verbal de vote (.html, .json)",
+	"receipt.genuine": "Le reçu est authentique",
+	"receipt.id": "Référence",
+	"receipt.json": "Enregistrer en JSON",
+	"receipt.unknownKind": "Ce reçu est authentique, mais cette version de l’application ne peut pas afficher son contenu.",
+	"receipt.noBallot": "Ce reçu est authentique, mais ne concerne pas un vote.",
+	"receipt.offline": "Le reçu enregistré se vérifie tout seul, hors connexion.",
+	"receipt.refused": "Le réseau a refusé ce bulletin. Il ne compte pas.",
+	"receipt.save": "Enregistrer le reçu",
+	"receipt.time": "Consigné",
+	"receipt.voter": "Votant",
 };
 
 export default phrases;
