@@ -266,7 +266,8 @@ class Browser:
         self.devtools("Input.insertText", text=text)
 
     def text(self, css="body"):
-        return self.run("return args[0].innerText", self.find(css))
+        """The list lets an empty text end the wait."""
+        return self.wait(f"{css} is shown", lambda: self.run("return [args[0].innerText]", self.shown(css)))[0]
 
     def wait_text(self, text, css="body"):
         def says():
