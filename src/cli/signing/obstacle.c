@@ -74,8 +74,8 @@ static int refuse_repetition(struct cli *cli, const json_t *awaited,
 		      " on the same subject is still open",
 		      subject, json_get_number(awaited, "proposal"));
 	(void)err_set(&hint, ERR_BAD_DATES,
-		      "call the meeting after %s, when that vote ends, or "
-		      "without this item",
+		      "repeat this command after %s, when that vote ends, or "
+		      "omit this item; a later --from does not help",
 		      show_time(json_get_number(awaited, "ends_ms")));
 	return cli_fail_with(cli, ERR_BAD_DATES, message.text, hint.text);
 }

@@ -346,7 +346,8 @@ def test_end_lists_what_opens(context: Context) -> None:
                      "only if somebody stands first", "first open and close each item")
     club.net.wait_state(1, "voting")
     early = club.node.cli(*map(str, call(club, "--copy", 1)), "--yes", expect=REFUSED).data["error"]
-    assert "#1 on the same subject is still open" in early["message"] and "after 20" in early["hint"]
+    assert "#1 on the same subject is still open" in early["message"]
+    assert "repeat this command after 20" in early["hint"]
 
 
 @pytest.mark.slow

@@ -114,7 +114,7 @@ const phrases = {
 	"meeting.secondHint": "Die Einberufenden können eine zweite Versammlung einberufen, die diese Punkte ohne Quorum entscheidet.",
 	"meeting.callSecond": "Zweite Versammlung einberufen",
 	"meeting.notRepeated": "Ein Punkt kann nicht mehr ohne Quorum wiederholt werden. Planen Sie eine neue Versammlung.",
-	"meeting.stillOpen": "Ein Punkt zu diesem Thema ist bis {time} offen. Berufen Sie die Versammlung danach ein, oder ohne diesen Punkt.",
+	"meeting.stillOpen": "Ein Punkt zu diesem Thema ist bis {time} offen. Warten Sie sein Ende ab, oder lassen Sie diesen Punkt weg.",
 	"meeting.screen": "Beamer-Ansicht",
 	"meeting.minutes": "Protokoll drucken",
 	"meeting.minutesOf": "Protokoll: {title}",

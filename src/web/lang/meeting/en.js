@@ -112,7 +112,7 @@ const phrases = {
 	"meeting.secondHint": "The conveners can call a second meeting, which decides these items without a quorum.",
 	"meeting.callSecond": "Call the second meeting",
 	"meeting.notRepeated": "An item can no longer be repeated without a quorum. Plan a new meeting instead.",
-	"meeting.stillOpen": "An item on this subject is open until {time}. Call the meeting after that, or without this item.",
+	"meeting.stillOpen": "An item on this subject is open until {time}. Wait for its end, or omit this item.",
 	"meeting.screen": "Projector view",
 	"meeting.minutes": "Print the minutes",
 	"meeting.minutesOf": "Minutes: {title}",

@@ -114,7 +114,7 @@ const phrases = {
 	"meeting.secondHint": "Los convocantes pueden hacer una segunda convocatoria, que decide estos puntos sin cuórum.",
 	"meeting.callSecond": "Hacer la segunda convocatoria",
 	"meeting.notRepeated": "Un punto ya no puede repetirse sin cuórum. Planifique una nueva asamblea.",
-	"meeting.stillOpen": "Un punto sobre este asunto sigue abierto hasta el {time}. Convoque la asamblea después, o sin este punto.",
+	"meeting.stillOpen": "Un punto sobre este asunto sigue abierto hasta el {time}. Espere a que termine u omita este punto.",
 	"meeting.screen": "Vista de proyector",
 	"meeting.minutes": "Imprimir el acta",
 	"meeting.minutesOf": "Acta: {title}",

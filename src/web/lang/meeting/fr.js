@@ -114,7 +114,7 @@ const phrases = {
 	"meeting.secondHint": "Les convocateurs peuvent réunir une seconde assemblée, qui décide de ces points sans quorum.",
 	"meeting.callSecond": "Convoquer la seconde assemblée",
 	"meeting.notRepeated": "Un point ne peut plus être repris sans quorum. Planifiez une nouvelle assemblée.",
-	"meeting.stillOpen": "Un point sur ce sujet est ouvert jusqu’au {time}. Convoquez l’assemblée ensuite, ou sans ce point.",
+	"meeting.stillOpen": "Un point sur ce sujet est ouvert jusqu’au {time}. Attendez sa clôture, ou retirez ce point.",
 	"meeting.screen": "Vue projecteur",
 	"meeting.minutes": "Imprimer le procès-verbal",
 	"meeting.minutesOf": "Procès-verbal : {title}",
