@@ -21,7 +21,6 @@ libadmin_a_SOURCES = \
 	src/admin/json/abi_values.c src/admin/json/abi_values.h \
 	src/admin/json/hidden_json.c src/admin/json/hidden_json.h \
 	src/admin/json/json.c src/admin/json/json.h \
-	src/admin/json/reader.c src/admin/json/reader.h \
 	src/admin/json/writer.c src/admin/json/writer.h \
 	src/admin/json/json_file.c src/admin/json/json_file.h \
 	src/admin/methods/account_methods.c \

@@ -1,7 +1,6 @@
 #include "admin/client.h"
 
 #include "admin/json/json.h"
-#include "admin/json/reader.h"
 #include "admin/json/writer.h"
 #include "base/arena.h"
 #include "base/assert.h"
@@ -403,7 +402,7 @@ static enum err wait_line(struct admin_client *c, uint64_t deadline_ms,
 							 : 60000)) != 0)
 			e = admin_client_pump(c);
 	}
-	*line = json_read(text.data, text.size, 0, NULL);
+	*line = json_loadb((const char *)text.data, text.size, 0, NULL);
 	if (!*line)
 		return admin_error_set(error, ERR_RPC_PARSE,
 				       "the node's response is not valid JSON");

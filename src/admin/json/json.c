@@ -14,15 +14,10 @@
 
 json_t *json_u64(uint64_t v)
 {
-	char text[20];
-	size_t first = sizeof(text);
+	char text[24];
 
-	/* snprintf() would take several times as long. */
-	do {
-		text[--first] = (char)('0' + v % 10);
-		v /= 10;
-	} while (v > 0);
-	return json_stringn_nocheck(text + first, sizeof(text) - first);
+	snprintf(text, sizeof(text), "%" PRIu64, v);
+	return json_string_nocheck(text);
 }
 
 json_t *json_u128(unsigned __int128 v)

@@ -2,7 +2,6 @@
 #include "admin/server/server.h"
 
 #include "admin/json/json.h"
-#include "admin/json/reader.h"
 #include "admin/json/writer.h"
 #include "admin/methods/gap_values.h"
 #include "admin/methods/later_names.h"
@@ -566,8 +565,8 @@ void rpc_line(struct admin_conn *c, const char *text, size_t size)
 		rpc_fail(c, &call.id, e, call.text.text, 0);
 		return;
 	}
-	line = json_read(text, size, JSON_REJECT_DUPLICATES | JSON_DECODE_ANY,
-			 &why);
+	line = json_loadb(text, size, JSON_REJECT_DUPLICATES | JSON_DECODE_ANY,
+			  &why);
 	if (!line) {
 		rpc_fail(c, &call.id, ERR_RPC_PARSE, why.text, 0);
 		return;

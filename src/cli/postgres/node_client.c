@@ -1,6 +1,5 @@
 #include "cli/postgres/node_client.h"
 
-#include "admin/json/reader.h"
 #include "base/clock.h"
 #include "cli/core/retry.h"
 #include "cli/remote/remote.h"
@@ -130,8 +129,8 @@ static enum err exchange(struct pipeline *a)
 		return admin_error_set(s->error, ERR_UNREACHABLE,
 				       "the connection was closed");
 	while (!e && admin_client_line(s->client, &line)) {
-		json_t *answer =
-			json_read(line.data, line.size, JSON_ALLOW_NUL, NULL);
+		json_t *answer = json_loadb((const char *)line.data, line.size,
+					    JSON_ALLOW_NUL, NULL);
 
 		e = take_answer(a, answer);
 		json_decref(answer);

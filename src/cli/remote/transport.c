@@ -1,7 +1,6 @@
 #include "cli/remote/transport.h"
 
 #include "admin/json/json.h"
-#include "admin/json/reader.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
@@ -321,7 +320,7 @@ static enum err take_answer(const struct transport *t, const struct exchange *x,
 	if (json_bounds_check((struct bytes){(const uint8_t *)x->body, x->size},
 			      JSON_BOUNDS_VALUES, "the node's response", &text))
 		return admin_error_set(error, ERR_CHECK_FAILED, text.text);
-	body = json_read(x->body, x->size, JSON_REJECT_DUPLICATES, NULL);
+	body = json_loadb(x->body, x->size, JSON_REJECT_DUPLICATES, NULL);
 	if (status == HTTP_OK ? body != NULL : is_node_error(body))
 		return take_value(result, body, status != HTTP_OK, error);
 	json_decref(body);

@@ -1,8 +1,6 @@
 /* Tests of JSON values built from untrusted text and numbers. */
 #include "admin/json/json.h"
-#include "admin/json/reader.h"
 #include "admin/json/writer.h"
-#include "base/arena.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -77,54 +75,6 @@ static void the_writer_has_the_output_of_jansson(void **state)
 	json_decref(value);
 }
 
-/* The copy has no spare bytes, so that a sanitizer reports a read past it. */
-static void assert_read_as_by_jansson(const char *text, size_t size)
-{
-	static const size_t FLAGS[] = {
-		0, JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, JSON_ALLOW_NUL};
-	char *copy = mem_copy(text, size);
-
-	for (size_t i = 0; i < sizeof(FLAGS) / sizeof(FLAGS[0]); i++) {
-		json_error_t ours = {0};
-		json_error_t theirs = {0};
-		json_t *got = json_read(copy, size, FLAGS[i], &ours);
-		json_t *expected = json_loadb(copy, size, FLAGS[i], &theirs);
-
-		assert_true(expected ? json_equal(got, expected) : !got);
-		assert_string_equal(ours.text, theirs.text);
-		json_decref(got);
-		json_decref(expected);
-	}
-	free(copy);
-}
-
-static void the_reader_has_the_results_of_jansson(void **state)
-{
-	static const char *const TEXTS[] = {
-		"{\"a\":[null,true,false,0,-10,{}],\"b\":\"0123456789\"}\n",
-		"[999999999999999999, 9223372036854775807,-0, []]",
-		"[\"a\\n\\\"\\u0000\",\"\xc3\xa9\\\\\",\"01234567\\t\"]",
-		"{\"\":1,\"0\":2,\"\\u0030\":1.5e3}", "\"text\""};
-	char text[200];
-
-	(void)state;
-	for (size_t i = 0; i < sizeof(TEXTS) / sizeof(TEXTS[0]); i++) {
-		const size_t size = strlen(TEXTS[i]);
-
-		for (size_t at = 0; at < size; at++) {
-			memcpy(text, TEXTS[i], size);
-			assert_read_as_by_jansson(text, at + 1);
-			for (unsigned byte = 0; byte <= UINT8_MAX; byte++) {
-				text[at] = (char)byte;
-				assert_read_as_by_jansson(text, size);
-			}
-		}
-	}
-	memset(text, '[', sizeof(text) / 2);
-	memset(text + sizeof(text) / 2, ']', sizeof(text) / 2);
-	assert_read_as_by_jansson(text, sizeof(text));
-}
-
 TEST_SUITE(test_json)
 {
 	const struct CMUnitTest tests[] = {
@@ -132,7 +82,6 @@ TEST_SUITE(test_json)
 		cmocka_unit_test(an_invalid_field_name_is_repaired),
 		cmocka_unit_test(a_count_that_readers_would_round_is_a_string),
 		cmocka_unit_test(the_writer_has_the_output_of_jansson),
-		cmocka_unit_test(the_reader_has_the_results_of_jansson),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
