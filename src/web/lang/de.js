@@ -604,7 +604,7 @@ const phrases = {
 	"review.appeal": "Einspruch gegen dieses Ergebnis",
 	"review.title": "Ergebnis von Antrag {number} aufheben",
 	"review.how": "Einspruch ist bis {time} möglich. Die Mitglieder stimmen dann offen ab. Das Ergebnis wird nur aufgehoben, wenn der Einspruch angenommen wird und mindestens so viele selbst dafür stimmen: {count}.",
-	"review.onProbation": "Neue Mitglieder können keinen Einspruch gegen ein Ergebnis erheben. Bitten Sie ein Mitglied, das schon länger dabei ist.",
+	"review.notEntitled": "Sie können gegen dieses Ergebnis keinen Einspruch erheben, etwa als neues Mitglied. Bitten Sie ein anderes Mitglied.",
 	"review.tooLate": "Gegen dieses Ergebnis gibt es schon einen Einspruch, oder die Frist ist abgelaufen.",
 
 	"registrar.expires": "Gültig bis",

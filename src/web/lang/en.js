@@ -603,7 +603,7 @@ const phrases = {
 	"review.appeal": "Appeal against this result",
 	"review.title": "Cancel the result of proposal {number}",
 	"review.how": "You can appeal until {time}. The members then vote publicly. The result is cancelled only if the appeal passes and at least this many vote for it themselves: {count}.",
-	"review.onProbation": "New members cannot appeal against a result. Ask a member who has belonged for longer.",
+	"review.notEntitled": "You cannot appeal against this result, for example as a new member. Ask another member.",
 	"review.tooLate": "This result already has an appeal, or the time for appeals has ended.",
 
 	"registrar.expires": "Valid until",

@@ -604,7 +604,7 @@ const phrases = {
 	"review.appeal": "Recurrir este resultado",
 	"review.title": "Anular el resultado de la propuesta {number}",
 	"review.how": "Puede recurrir hasta el {time}. Los miembros votan entonces públicamente. El resultado solo se anula si el recurso se aprueba y vota a favor en persona al menos este número: {count}.",
-	"review.onProbation": "Los miembros nuevos no pueden recurrir un resultado. Pídaselo a un miembro más antiguo.",
+	"review.notEntitled": "No puede recurrir este resultado, por ejemplo si es un miembro nuevo. Pídaselo a otro miembro.",
 	"review.tooLate": "Este resultado ya tiene un recurso, o el plazo ha terminado.",
 
 	"registrar.expires": "Válida hasta",

@@ -604,7 +604,7 @@ const phrases = {
 	"review.appeal": "Contester ce résultat",
 	"review.title": "Annuler le résultat de la proposition {number}",
 	"review.how": "Vous pouvez faire un recours jusqu’au {time}. Les membres votent alors publiquement. Le résultat n’est annulé que si le recours est adopté et qu’au moins ce nombre de membres votent pour en personne : {count}.",
-	"review.onProbation": "Les nouveaux membres ne peuvent pas contester un résultat. Demandez à un membre plus ancien.",
+	"review.notEntitled": "Vous ne pouvez pas contester ce résultat, par exemple comme nouveau membre. Demandez à un autre membre.",
 	"review.tooLate": "Ce résultat fait déjà l’objet d’un recours, ou le délai est écoulé.",
 
 	"registrar.expires": "Valable jusqu’au",

@@ -19,7 +19,7 @@ function explain(error) {
 export function resultAppeal({ proposal, review }, standing) {
 	if (!session.me || !review?.waits_until_ms || review.appeal) return null;
 	if (Number(review.appeal_until_ms) <= session.client.now()) return null;
-	if (!standing?.may_appeal) return session.me.state === "member" && card("appeal", t("act.appeal"), quiet(t("review.onProbation")));
+	if (!standing?.may_appeal) return session.me.state === "member" && card("appeal", t("act.appeal"), quiet(t("review.notEntitled")));
 	const reason = textarea("reason", 2);
 	const rule = { time: moment(Number(review.appeal_until_ms)), count: Math.floor(review.established / 2) + 1 };
 	const fields = [h("p", "", t("review.how", rule)), field(t("reference.optional"), reason, t("reference.appeal"))];
