@@ -304,6 +304,17 @@ static bool is_due(const struct anchor_watch *w, uint64_t now)
 						   polls * client_poll_ms(c));
 }
 
+/* An endpoint with a rate limit serves the events of payments first. The wait
+ * is bounded, so that a stalled follower does not disable the comparison. */
+static bool may_read(const struct anchor_watch *w, uint64_t now)
+{
+	const struct bridge_chain *c = w->chain;
+	const bool yields = c->follower && chain_follower_lag(c->follower) > 0;
+
+	return now >=
+	       w->resume_ms + (yields ? SOON_POLLS * client_poll_ms(c) : 0);
+}
+
 static void begin_pass(struct anchor_watch *w, uint64_t now)
 {
 	anchor_reader_init(&w->reader, &w->log,
@@ -358,7 +369,7 @@ void anchor_watch_poll(struct bridge_chain *c)
 		w->overdue = 0;
 	if (w->step == WATCH_IDLE && is_due(w, now))
 		begin_pass(w, now);
-	if (w->step == WATCH_READ && now >= w->resume_ms) {
+	if (w->step == WATCH_READ && may_read(w, now)) {
 		w->step = WATCH_WAIT;
 		chain_rpc_each(c->rpc, anchor_reader_requests(&w->reader),
 			       on_response, w);
