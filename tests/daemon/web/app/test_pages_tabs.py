@@ -125,7 +125,7 @@ def test_first_steps_and_features(context: Context) -> None:
                      lambda: app.go("/") or tuple(app.run(TEXTS, "#first-steps a")) == steps)
 
         app.sign_in("ana")
-        assert offered_features(app) == set()
+        assert offered_features(app) == {"guardian"}  # Every member is led to name guardians.
         wait_for_steps("Add people", "Enter the board", "Plan a meeting")
         run(net, "members", "invite", "--as", "ana", "--url", app.url)
         run(net, "office", "define", "Board seats=1", "--as", "ana")
