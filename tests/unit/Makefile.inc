@@ -413,9 +413,10 @@ check_PROGRAMS += release_now release_later
 TESTS += tests/unit/scripts/test_releases.sh
 release_now_SOURCES = tests/unit/support/release.c tests/unit/support/ledger_fixture.c
 release_now_LDADD = $(GENESIS_LIBS) $(CMOCKA_LIBS)
-release_later_SOURCES = $(release_now_SOURCES) $(libgovernance_a_SOURCES) \
-	$(libledger_a_SOURCES) $(libgenesis_a_SOURCES) \
-	tests/unit/support/later/governance/params_later.h
+release_later_SOURCES = tests/unit/support/later/governance/params_later.h
+# `make dist` passes all distributed names in one argument, which Linux limits to 128 KiB.
+nodist_release_later_SOURCES = $(release_now_SOURCES) $(libgovernance_a_SOURCES) \
+	$(libledger_a_SOURCES) $(libgenesis_a_SOURCES)
 release_later_CPPFLAGS = -I$(srcdir)/tests/unit/support/later $(AM_CPPFLAGS)
 release_later_LDADD = libconsensus.a libcounting.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
 
