@@ -9,6 +9,7 @@ import re
 import shlex
 import subprocess
 
+from lib import usage
 from lib.assertions import expect, expect_in, require
 from lib.context import SOURCE
 from lib.evm import find_program
@@ -42,6 +43,8 @@ class Party:
                 **os.environ, "PATH": f"{self.build}:{tools}:{os.environ['PATH']}",
                 "BCAI_GOV_KEYS": self.keys, "BCAI_GOV_DATA_DIR": self.node or self.folder,
                 "NO_COLOR": "1", "LC_ALL": "C.UTF-8"})
+        if done.returncode != usage.WORDS_ARE_OFF and re.fullmatch(r"bcai-gov [^|;&<>()\n]*", command):
+            usage.Recorded.runs.add(tuple(shlex.split(command, comments=True)[1:]))
         require(code in (None, done.returncode),
                 f"{command}\nexit {done.returncode}, not {code}:\n{done.stdout}")
         return done.stdout

@@ -40,6 +40,7 @@ def test_dishonest_validator(context: Context, privacy: str) -> None:
             rows = site.net.cli(*verify, "--trust-validators", expect=6 if receipt == "not-counted" else 0).data["ballots"]
             assert {"unproven" if row.get("unproven") else row["status"] for row in rows} == {receipt}, case
             if receipt == "unproven":
+                site.net.cli(*verify, "--trust-validators", "--require-signatures", expect=6)
                 cause = "an OLDER ballot was counted instead" if case == "reordered" else "lacks its signature"
                 assert f"{cause} (warning: not proven)\n" in plain(site.net, *verify, code=6)
 
