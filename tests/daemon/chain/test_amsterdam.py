@@ -149,7 +149,8 @@ def test_amsterdam_payments(context: Context) -> None:
         chain = dao.chain
         chain.token = create(chain, creation_code("GovernanceToken"), dao.safe, hex(9 * COIN))
         deploy = [*dao.deploy, "--token", chain.token]
-        expect_in("simulated successfully", plain(dao.net, *deploy, "--dry-run"))
+        expect_in("simulated successfully", plain(dao.net, *(
+            word for word in deploy if word not in ("--data-dir", dao.node.folder)), "--dry-run"))
         dao.connect(dao.run(*deploy)["contracts"]["gateway"])
         number, = decide(dao.net, [("treasury", "Pay", [
             f"transfer {chain.id} {asset} {FRIEND} 7" for asset in ("coin", chain.token)])])
