@@ -42,7 +42,7 @@ DIRECTED_TEST(a_later_backup_extends_the_gap_that_others_record)
 	EXPECT(hosts->confirmations == 0);
 }
 
-DIRECTED_TEST(a_later_backup_counts_after_its_height_is_pruned)
+static void expect_held_after_pruning(int64_t clock_error_ms)
 {
 	plan();
 	world_set("consensus.heartbeat_ms", 1000);
@@ -50,8 +50,19 @@ DIRECTED_TEST(a_later_backup_counts_after_its_height_is_pruned)
 	host_configure(&hosts[FOUNDERS - 1], "keep", "10s");
 	remote_plan();
 	start();
+	hosts[FOUNDERS - 1].clock_error_ms = clock_error_ms;
 	EXPECT(losses_return_to_snapshots(BY_LATE_BACKUPS) ==
 	       (1U << FOUNDERS) - 1);
+}
+
+DIRECTED_TEST(a_later_backup_counts_after_its_height_is_pruned)
+{
+	expect_held_after_pruning(0);
+}
+
+DIRECTED_TEST(a_later_backup_counts_on_a_pruned_node_whose_clock_is_ahead)
+{
+	expect_held_after_pruning(3600 * 1000);
 }
 
 DIRECTED_TEST(a_proof_of_lost_blocks_stops_several_validators)

@@ -212,12 +212,12 @@ void backup_check_close(struct node *n)
 	json_decref(n->recovery.backups.record);
 }
 
+/* Blocks have the corrected time, but the names of backups the machine's. */
 static void note_first_new_block(struct node *n)
 {
 	const struct ledger_block *last = ledger_last_block(n->ledger);
-	const uint64_t started_ms = clock_span_ms(
-		clock_span_ms(n->recovery.opened_ms, clock_mono_ms()),
-		clock_wall_ms());
+	const uint64_t started_ms =
+		lost_history_started_ms(n, clocks_now_ms(n));
 	uint64_t height = last->height;
 
 	if (height <= n->recovery.backups.height || last->time_ms < started_ms)
@@ -226,9 +226,11 @@ static void note_first_new_block(struct node *n)
 	       (height - 1 > commit_durable_height(n) ||
 		lost_history_time_of(n, height - 1) >= started_ms))
 		height--;
-	json_put(n->recovery.backups.record, "first_new",
-		 json_pack("{s:o,s:o}", "height", json_u64(height),
-			   "started_ms", json_u64(started_ms)));
+	json_put(
+		n->recovery.backups.record, "first_new",
+		json_pack(
+			"{s:o,s:o}", "height", json_u64(height), "started_ms",
+			json_u64(lost_history_started_ms(n, clock_wall_ms()))));
 	conclude(n);
 }
 

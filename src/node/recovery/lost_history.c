@@ -104,12 +104,16 @@ uint64_t lost_history_time_of(const struct node *n, uint64_t height)
 						       : h.time_ms;
 }
 
+uint64_t lost_history_started_ms(const struct node *n, uint64_t now_ms)
+{
+	return clock_span_ms(
+		clock_span_ms(n->recovery.opened_ms, clock_mono_ms()), now_ms);
+}
+
 /* The start of this process, by the clock that gives blocks their time. */
 static uint64_t started_ms(struct node *n)
 {
-	return clock_span_ms(
-		clock_span_ms(n->recovery.opened_ms, clock_mono_ms()),
-		clocks_now_ms(n));
+	return lost_history_started_ms(n, clocks_now_ms(n));
 }
 
 /* --- Evidence --- */
@@ -272,11 +276,10 @@ bool lost_history_permits(struct node *n, const struct block_header *header)
 static void discard_gap(struct node *n)
 {
 	struct recovery_file *f = &n->recovery.saved;
+	const uint64_t until_ms = f->gap_until_ms;
 
-	returned_epochs_begin(n, f->gap_until_ms);
 	f->gap_from_ms = f->gap_until_ms = 0;
-	f->replaces_log = true;
-	recovery_save(n);
+	returned_epochs_begin(n, until_ms);
 }
 
 static void compare_with_backups(struct node *n,

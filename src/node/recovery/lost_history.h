@@ -19,6 +19,8 @@ struct node;
 
 /* The time of a stored block; the time of the genesis if it is not stored. */
 uint64_t lost_history_time_of(const struct node *n, uint64_t height);
+/* The start of this process, by the clock that currently shows `now_ms`. */
+uint64_t lost_history_started_ms(const struct node *n, uint64_t now_ms);
 /* Whether this node has continued with other blocks than those that it lost.
  * `height` then gets the last block that both histories are known to share. */
 bool lost_history_find_branch(const struct node *n, uint64_t *height);

@@ -26,6 +26,12 @@ void returned_epochs_open(struct node *n)
 	free(data);
 }
 
+static void distrust_sign_log(struct node *n)
+{
+	n->recovery.saved.replaces_log = true;
+	recovery_save(n);
+}
+
 void returned_epochs_begin(struct node *n, uint64_t until_ms)
 {
 	uint8_t data[FILE_BYTES];
@@ -41,6 +47,7 @@ void returned_epochs_begin(struct node *n, uint64_t until_ms)
 
 	if (e)
 		node_fail(n, e, "failed to save the recovery: %s", text.text);
+	distrust_sign_log(n);
 }
 
 void returned_epochs_on_block(struct node *n, const struct ledger_block *block)
@@ -56,7 +63,6 @@ void returned_epochs_on_block(struct node *n, const struct ledger_block *block)
 			log_warn(NODE, "%s", text.text);
 	} else if (block->seals) {
 		/* For a restart before the next epoch's recovery has ended. */
-		r->saved.replaces_log = true;
-		recovery_save(n);
+		distrust_sign_log(n);
 	}
 }

@@ -15,7 +15,8 @@ struct ledger_block;
 struct node;
 
 void returned_epochs_open(struct node *n);
-/* Distrust the sign log in every epoch that began before `until_ms`. */
+/* Distrust the sign log in every epoch that began before `until_ms`, and
+ * save the file `recovery`. */
 void returned_epochs_begin(struct node *n, uint64_t until_ms);
 /* Call before the block is applied. */
 void returned_epochs_on_block(struct node *n, const struct ledger_block *block);
