@@ -131,13 +131,14 @@ static void wipe_and_start(unsigned members)
 /* A vote from before the loss can make a stopped node necessary. */
 static void check_outcome(struct host *witness, const struct host *source)
 {
-	if (!resume_rollback(source) || !liveness_check_finality()) {
+	if (!resume_network(RISK_ROLLBACK, source) ||
+	    !liveness_check_finality()) {
 		note("no quorum of keys");
 		if (returning)
 			returns_cancel(returning);
 		returning = NULL;
 		wipe_and_start(~liveness_enabled_hosts());
-		resume_rollback(source);
+		resume_network(RISK_ROLLBACK, source);
 		liveness_check_finality();
 	}
 	if (oracle.lost.height > 0) {
@@ -336,7 +337,7 @@ static void return_observers(const struct recovery_report *report)
 		}
 	}
 	if (are_all_provable)
-		resume_network(RISK_NONE);
+		resume_network(RISK_NONE, NULL);
 }
 
 void losses_restore_sole(struct host *h, bool observer_survives)
@@ -475,7 +476,7 @@ unsigned losses_return_to_snapshots(enum revelation revelation)
 		"history: a validator has not listed its backups");
 	note(informed ? "held" : "unnoticed");
 	stop_abandoned_observers();
-	resume_rollback(NULL);
+	resume_network(RISK_ROLLBACK, NULL);
 	liveness_check_finality();
 	check_reported_gaps(informed);
 	clients_repeat_lost_probes(witness);

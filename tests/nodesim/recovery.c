@@ -112,7 +112,7 @@ void recovery_check(struct host *h, struct host *absent)
 		host_kill(absent);
 	host_start(h);
 	/* An earlier recovery may be unfinished. */
-	resume_network(RISK_DOUBLE_SIGN);
+	resume_network(RISK_DOUBLE_SIGN, NULL);
 	liveness_check_finality();
 	host_start(absent);
 	REQUIRE(liveness_check_finality(), "finality: the nodes are no quorum");

@@ -120,8 +120,7 @@ static void reset_validators_ahead(const struct host *source)
 	}
 }
 
-static bool attend_network(enum recovery_risk accepted,
-			   const struct host *source)
+bool resume_network(enum recovery_risk accepted, const struct host *source)
 {
 	struct attendance a = {accepted, sim.now + LIVENESS_LIMIT};
 	uint64_t reset_due =
@@ -148,16 +147,6 @@ static bool attend_network(enum recovery_risk accepted,
 	return true;
 }
 
-bool resume_network(enum recovery_risk accepted)
-{
-	return attend_network(accepted, NULL);
-}
-
-bool resume_rollback(const struct host *source)
-{
-	return attend_network(RISK_ROLLBACK, source);
-}
-
 /* SPEC consensus 16. While a validator is silent, a stale log skips two views,
  * which only a quorum of intact logs is certain to complete. */
 bool resume_after_lost_logs(unsigned stale)
@@ -180,7 +169,7 @@ bool resume_after_lost_logs(unsigned stale)
 	if (needs_traffic)
 		clients_generate(SECOND);
 
-	const bool has_resumed = resume_network(RISK_DOUBLE_SIGN);
+	const bool has_resumed = resume_network(RISK_DOUBLE_SIGN, NULL);
 
 	if (needs_traffic)
 		clients_generate(0);

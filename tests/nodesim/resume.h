@@ -11,11 +11,10 @@
 /* `validator resume --dry-run`. It is pending if the node does not respond. */
 struct recovery_report resume_report(struct host *h);
 /* Confirm up to the risk `accepted`, until no running node is in doubt. Returns
- * false if the running nodes are no quorum. */
-bool resume_network(enum recovery_risk accepted);
-/* The same with the risk of a rollback. Validators that stay ahead restore the
- * last backup of `source` again, or are wiped if `source` is NULL. */
-bool resume_rollback(const struct host *source);
+ * false if the running nodes are no quorum. After a rollback, validators that
+ * stay ahead restore the last backup of `source` again, or are wiped if
+ * `source` is NULL. */
+bool resume_network(enum recovery_risk accepted, const struct host *source);
 /* The same without a rollback, after the hosts in `stale` have lost their sign
  * logs. Checks that each waited for a confirmation if too few validators could
  * respond, and needed none if the validators with intact logs were a quorum. */

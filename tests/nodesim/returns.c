@@ -136,7 +136,7 @@ bool returns_check(struct host *h)
 	h->is_forking = false;
 	host_start(h);
 	if (liveness_check_finality() && is_abandoned)
-		resume_network(RISK_DOUBLE_SIGN);
+		resume_network(RISK_DOUBLE_SIGN, NULL);
 	REQUIRE(oracle.evidence == returns[h->identity].evidence,
 		"return: the return of %s has caused evidence", h->name);
 	returns[h->identity].due = 0;

@@ -149,7 +149,8 @@ static void roll_back_one_block(bool keeps_payload)
 			operator_replace_sign_log(h, false);
 		host_start(h);
 	}
-	EXPECT(resume_network(RISK_ROLLBACK) && liveness_check_finality());
+	EXPECT(resume_network(RISK_ROLLBACK, NULL) &&
+	       liveness_check_finality());
 	EXPECT(keeps_payload ? s->height > 0 : has_gap());
 }
 
@@ -163,6 +164,19 @@ DIRECTED_TEST(loss_of_a_payload_is_noticed_by_its_proposer)
 	roll_back_one_block(false);
 }
 
+/* Returns the height of the backup. */
+static uint64_t back_up_before_empty_blocks(void)
+{
+	host_stop(hosts);
+	EXPECT(operator_back_up(hosts));
+
+	const uint64_t height = operator_backup_height(hosts);
+
+	host_start(hosts);
+	EXPECT(AWAIT(oracle.height > height + 3, LIVENESS_LIMIT));
+	return height;
+}
+
 /* All validators restore one backup, and keep their sign logs. The first
  * `complete` logs lack no block, so those nodes rebuild the empty blocks after
  * the backup. Their finalization belongs to a block whose body is lost. */
@@ -172,13 +186,9 @@ static void roll_back_after_empty_blocks(unsigned complete)
 	world_set("consensus.heartbeat_ms", 1000);
 	start();
 	task_sleep(SECOND / 2);
-	host_stop(hosts);
-	EXPECT(operator_back_up(hosts));
 
-	const uint64_t restored = operator_backup_height(hosts);
+	const uint64_t restored = back_up_before_empty_blocks();
 
-	host_start(hosts);
-	EXPECT(AWAIT(oracle.height > restored + 3, LIVENESS_LIMIT));
 	for (struct host *h = hosts + complete; h < hosts + FOUNDERS; h++) {
 		host_stop(h);
 		finalise(hosts, 3);
@@ -199,7 +209,8 @@ static void roll_back_after_empty_blocks(unsigned complete)
 	EXPECT(rebuilt > restored);
 	for (const struct host *h = hosts; h < hosts + FOUNDERS; h++)
 		EXPECT(commit_durable_height(h->node) == rebuilt);
-	EXPECT(resume_network(RISK_ROLLBACK) && liveness_check_finality());
+	EXPECT(resume_network(RISK_ROLLBACK, NULL) &&
+	       liveness_check_finality());
 	for (const struct host *h = hosts; h < hosts + FOUNDERS; h++)
 		EXPECT(h->data_losses == 1);
 }
@@ -234,13 +245,9 @@ DIRECTED_TEST(loss_of_a_proof_is_repaired_when_the_lowest_validator_prunes)
 	host_configure(PRUNED, "keep", "10s");
 	start();
 	EXPECT(AWAIT(commit_base(PRUNED->node) > 0, LIVENESS_LIMIT));
-	host_stop(hosts);
-	EXPECT(operator_back_up(hosts));
 
-	const uint64_t restored = operator_backup_height(hosts);
+	const uint64_t restored = back_up_before_empty_blocks();
 
-	host_start(hosts);
-	EXPECT(AWAIT(oracle.height > restored + 3, LIVENESS_LIMIT));
 	finalise(hosts, 3);
 	oracle.may_lose_from = restored + 1;
 	EACH_NODE (h)
@@ -265,7 +272,8 @@ DIRECTED_TEST(loss_of_a_proof_is_repaired_when_the_lowest_validator_prunes)
 	EXPECT(commit_durable_height(PRUNED->node) == restored);
 	EXPECT(commit_base(PRUNED->node) > 0);
 
-	EXPECT(resume_rollback(hosts) && liveness_check_finality());
+	EXPECT(resume_network(RISK_ROLLBACK, hosts) &&
+	       liveness_check_finality());
 	EXPECT(has_gap() && commit_base(hosts->node) == 0);
 }
 

@@ -113,13 +113,14 @@ static void return_during_notarization(void)
 	returns_schedule(ABSENT, 0);
 	task_sleep(10 * SECOND);
 	network.drops = NULL;
-	EXPECT(resume_network(RISK_ROLLBACK));
+	EXPECT(resume_network(RISK_ROLLBACK, NULL));
 	EXPECT(!returns_check(ABSENT) && oracle.lost.height == 0);
 }
 
 static void finish_rollback(void)
 {
-	EXPECT(resume_network(RISK_ROLLBACK) && liveness_check_finality());
+	EXPECT(resume_network(RISK_ROLLBACK, NULL) &&
+	       liveness_check_finality());
 	EXPECT(oracle.lost.height > 0);
 	clients_repeat_lost_probes(hosts);
 }
@@ -616,7 +617,7 @@ static void restore_after_notarizations(void)
 DIRECTED_TEST(return_with_abandoned_certificates_only)
 {
 	restore_after_notarizations();
-	EXPECT(resume_network(RISK_ROLLBACK) && oracle.height > 0);
+	EXPECT(resume_network(RISK_ROLLBACK, NULL) && oracle.height > 0);
 	returns_schedule(ABSENT, 0);
 	task_sleep(20 * SECOND);
 	make_blocks(20);

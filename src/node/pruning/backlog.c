@@ -101,7 +101,7 @@ bool pruning_health(const struct node *n, struct admin_check *out)
 	remark_on(remark, sizeof(remark), &d);
 	out->text[0] = '\0';
 	if (d.blocked)
-		diagnosis_append(out->text, "pruning is blocked: %.200s",
+		diagnosis_append(out->text, "pruning is blocked: %s",
 				 d.blocked);
 	else
 		diagnosis_append(
