@@ -31,8 +31,16 @@ struct net_genesis_outcome {
 /* Request the file from the peers in order. Earlier attempts continue while the
  * next starts. It starts immediately if the latest attempt is refused or its
  * name does not resolve, and otherwise after 2 s in which no peer has sent
- * data. Fails like net_fetch_genesis() or `take`, with the error of the
- * attempt that ended last. */
+ * data. Blocks, and needs no struct net. CURVE authenticates the peer, but
+ * `take` must compute the genesis hash, which covers the canonical encoding.
+ *
+ * Returns the error of the attempt that ended last, from `take` or:
+ * ERR_PEER_ADDRESS        not PUBKEY@HOST:PORT
+ * ERR_PEER_WRONG_NETWORK  the peer runs another network
+ * ERR_TIMEOUT             the peer is unreachable, has another key, or refuses
+ *                         unknown peers
+ * ERR_PEER_MALFORMED      the response is invalid, or above 256 MiB
+ * ERR_NOT_FOUND           the peer has no genesis file */
 enum err net_fetch_genesis_first(struct net_genesis_outcome *out,
 				 const struct net_genesis_order *order,
 				 struct err_text *why) MUST_USE;

@@ -7,7 +7,7 @@
  * is queued may be lost with the connection, so callers repeat what matters.
  *
  * It does not know what messages mean: see codec.h for their shapes. All
- * calls come from the thread of the loop, except net_fetch_genesis(). */
+ * calls come from the thread of the loop. */
 #ifndef BCAI_NET_NET_H
 #define BCAI_NET_NET_H
 
@@ -353,27 +353,9 @@ enum err net_address_parse(struct public_key *key,
 			   char address[NET_ADDRESS_BYTES], const char *text,
 			   struct err_text *why) MUST_USE;
 
-/* Ask the peer at "PUBKEY@host:port" for its genesis file, in chunks. Blocks,
- * needs no struct net. CURVE proves the peer; the caller must still compute
- * the genesis hash of what came, as the hash is over its canonical encoding.
- * `key` is shown to the peer; NULL: a throw-away one. `*data` is the
- * caller's, to free().
- *
- * ERR_PEER_ADDRESS        not PUBKEY@host:port
- * ERR_PEER_WRONG_NETWORK  the peer runs another network
- * ERR_TIMEOUT             no answer: not reachable, another key, or it admits
- *                         no strangers
- * ERR_PEER_MALFORMED      the answer makes no sense, or is above 256 MiB
- * ERR_NOT_FOUND           it has no genesis file to give */
-enum err net_fetch_genesis(uint8_t **data, size_t *size, const char *address,
-			   const struct hash *expected,
-			   const struct secret_key *key, uint64_t timeout_ms,
-			   struct err_text *why) MUST_USE;
-
 #define NET_GRANT_SITES_BYTES 4096U
 
-/* Observations of net_fetch_genesis_noting(), which are also set after an
- * error. */
+/* Observations of a genesis download, which are also set after an error. */
 struct net_fetch_notes {
 	bool is_port_open;  /* a TCP connection was established */
 	bool is_connected;  /* the handshake succeeded */
@@ -382,12 +364,5 @@ struct net_fetch_notes {
 	/* The peer's setting, or "" if it is no list of hosts. */
 	char grant_sites[NET_GRANT_SITES_BYTES];
 };
-enum err net_fetch_genesis_noting(uint8_t **data, size_t *size,
-				  struct net_fetch_notes *notes,
-				  const char *address,
-				  const struct hash *expected,
-				  const struct secret_key *key,
-				  uint64_t timeout_ms,
-				  struct err_text *why) MUST_USE;
 
 #endif

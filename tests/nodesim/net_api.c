@@ -356,30 +356,11 @@ enum err net_peer_check_unban(struct net *net, const struct public_key *peer)
 	return ERR_PEER_UNKNOWN;
 }
 
-enum err net_fetch_genesis_noting(uint8_t **data, size_t *size,
-				  struct net_fetch_notes *notes,
-				  const char *address,
-				  const struct hash *expected,
-				  const struct secret_key *key,
-				  uint64_t timeout_ms, struct err_text *why)
-{
-	*notes = (struct net_fetch_notes){0};
-	return ERR_PEER_UNKNOWN;
-}
-
 enum err net_fetch_genesis_first(struct net_genesis_outcome *out,
 				 const struct net_genesis_order *order,
 				 struct err_text *why)
 {
 	*out = (struct net_genesis_outcome){0};
-	return ERR_PEER_UNKNOWN;
-}
-
-enum err net_fetch_genesis(uint8_t **data, size_t *size, const char *address,
-			   const struct hash *expected,
-			   const struct secret_key *key, uint64_t timeout_ms,
-			   struct err_text *why)
-{
 	return ERR_PEER_UNKNOWN;
 }
 

@@ -1,5 +1,7 @@
 /* What strangers and liars can do to a node: nothing. Each test ends with two
  * honest validators talking to each other. */
+#include "base/arena.h"
+#include "net/genesis.h"
 #include "tests/unit/support/net_fixture.h"
 
 #include "base/arena.h"
@@ -631,13 +633,31 @@ struct fetching {
 	atomic_bool done;
 };
 
+static enum err keep_file(void *context, const char *peer, struct bytes file,
+			  struct err_text *why)
+{
+	struct fetching *f = context;
+
+	(void)peer;
+	(void)why;
+	f->data = mem_copy(file.data, file.size);
+	f->size = file.size;
+	return ERR_OK;
+}
+
 static void *fetch(void *argument)
 {
 	struct fetching *f = argument;
+	const struct net_genesis_order order = {.peers = &f->address,
+						.peer_count = 1,
+						.expected = &f->expected,
+						.key = f->key,
+						.timeout_ms = f->timeout_ms,
+						.context = f,
+						.take = keep_file};
+	struct net_genesis_outcome outcome;
 
-	f->result =
-		net_fetch_genesis(&f->data, &f->size, f->address, &f->expected,
-				  f->key, f->timeout_ms, &f->why);
+	f->result = net_fetch_genesis_first(&outcome, &order, &f->why);
 	atomic_store(&f->done, true);
 	return NULL;
 }
