@@ -62,8 +62,9 @@ services:
           printf 'name,stake,reputation\nanna,100000,50\nben,50000,20\n' > members.csv
           bcai-gov --keys /data/members genesis make entries --accounts members.csv --file genesis.json
         fi
+        hash=$$(bcai-gov genesis show genesis.json | sed -n 's/^short hash  *//p')
         [ -e /data/node/genesis.json ] ||
-          bcai-gov init --genesis genesis.json --entries entries --listen '[::]:7946' --advertise web:7946
+          bcai-gov init --genesis genesis.json --genesis-hash "$$hash" --entries entries --listen '[::]:7946' --advertise web:7946
         exec bcai-govd
     environment:
       BCAI_GOVD_HTTP_LISTEN: 0.0.0.0:8080

@@ -102,8 +102,10 @@ class ShapedNetwork:
             f"m{i},{member.public.hex()},100000,50\n" for i, member in enumerate(members)), "ascii")
         self.gov(0, "genesis make entries --accounts members.csv --file genesis.json "
                     "--param standard.delay_ms=0")
+        short_hash = self.gov(0, "genesis show genesis.json").split("\nshort hash")[1].split()[0]
         for host in hosts:
-            output = self.gov(host, "init --genesis genesis.json --entries entries --yes")
+            output = self.gov(host, "init --genesis genesis.json --entries entries --yes "
+                                    f"--genesis-hash {short_hash}")
             self.genesis_hash = bytes.fromhex(output.split("genesis hash")[1].split()[0])
             with (self.folder / f"node{host}.log").open("wb") as log:
                 self.nodes.append(subprocess.Popen(

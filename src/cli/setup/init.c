@@ -62,20 +62,6 @@ static enum err new_network(struct cli *cli, struct genesis *genesis,
 	return e ? e : genesis_check(genesis, text);
 }
 
-static void warn_of_unchecked_genesis(const struct cli *cli,
-				      const struct genesis *genesis)
-{
-	char short_hash[SETUP_SHORT_BYTES];
-	struct hash hash;
-
-	genesis_hash(&hash, genesis);
-	setup_short_hash(short_hash, &hash);
-	cli_note(cli,
-		 "warning: the genesis was not verified with --genesis-hash; "
-		 "compare its short hash %s with a source that you trust",
-		 short_hash);
-}
-
 /* The genesis of --genesis, if it is the one that --genesis-hash names and the
  * one that the founders of --entries signed for. */
 static enum err given_network(struct cli *cli, struct genesis *genesis,
@@ -91,8 +77,6 @@ static enum err given_network(struct cli *cli, struct genesis *genesis,
 		genesis_hash(&hash, genesis);
 		e = setup_check_hash(wanted, &hash, text);
 	}
-	if (!e && !wanted)
-		warn_of_unchecked_genesis(cli, genesis);
 	if (!e && entries)
 		e = founders_read(founders, entries, text);
 	return e ? e : founders_check(founders, genesis, text);
@@ -280,6 +264,35 @@ static enum err check_reachable(const struct cli *cli,
 		"with the founders' entries, or --listen and --bootstrap");
 }
 
+static bool is_genesis_of_node(const char *path)
+{
+	const char *slash = strrchr(path, '/');
+	const char *name = slash ? slash + 1 : path;
+	char dir[FILE_PATH_BYTES];
+
+	snprintf(dir, sizeof(dir), "%.*s.", (int)(name - path), path);
+	return strcmp(name, "genesis.json") == 0 &&
+	       file_is_there(dir, "keys/node.key") &&
+	       file_is_there(dir, "config.yaml");
+}
+
+/* The entries do not cover the accounts and the rules, so the sender of the
+ * file could choose them. The error omits the hash, which must come from
+ * another source. A local node's genesis was verified when it was installed. */
+static enum err check_verified(const struct cli *cli, struct err_text *text)
+{
+	const char *path = cli_option(cli, "genesis");
+
+	if (!path || cli_option(cli, "genesis-hash") ||
+	    is_genesis_of_node(path))
+		return ERR_OK;
+	return err_set(text, ERR_USAGE,
+		       "the genesis is not verified; add --genesis-hash with "
+		       "the short hash that the other founders or an operator "
+		       "give you separately from the file (\"genesis show\" "
+		       "prints it)");
+}
+
 /* Once the genesis is written, it may name the new key as a validator. */
 static void drop_unused_key(const struct cli *cli)
 {
@@ -321,6 +334,8 @@ static enum err init(struct cli *cli, struct genesis *genesis,
 	if (!e)
 		e = check_endpoint(cli, genesis, node, text);
 	if (!e)
+		e = check_verified(cli, text);
+	if (!e)
 		e = configure(cli, genesis, founders, node, text);
 	if (!e && new_network_is_private(genesis))
 		e = record_privacy(cli, text);
@@ -360,7 +375,8 @@ static const struct cli_option INIT_OPTIONS[] = {
 	OPTION_GENESIS,
 	{"genesis-hash", "HASH", false,
 	 "Expected hash of the --genesis file: in full, or the short hash from "
-	 "genesis show"},
+	 "genesis show. Required unless the file is in a node's data "
+	 "directory"},
 	OPTION_ENTRIES,
 	{"chain-id", "ID", false, "Create a new network with this name"},
 	OPTION_SUCCESSOR_OF,

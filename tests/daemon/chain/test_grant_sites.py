@@ -34,11 +34,12 @@ def test_founders_get_the_same_sites(context):
         net.init(i, genesis, made["short_hash"])
         assert sites_of(folder) == "[2001:db8::1], a.example, vote.b.example"
     assert phishing(net.cli, net.folders[0]) == []
-    net.cli("--data-dir", later, "init", "--genesis", genesis, "--role", "observer", expect=0)
+    verified = "--genesis", genesis, "--genesis-hash", made["short_hash"]
+    net.cli("--data-dir", later, "init", *verified, "--role", "observer", expect=0)
     assert (sites_of(later), phishing(net.cli, later)) == (None, [False])
     clock = Clock(context)
     clock.set(31 * 86400)
-    net.cli("--data-dir", f"{later}2", "init", "--genesis", genesis, "--entries", net.entries,
+    net.cli("--data-dir", f"{later}2", "init", *verified, "--entries", net.entries,
             environment=clock.environment, expect=0)
     assert sites_of(f"{later}2") is None
 

@@ -66,7 +66,8 @@ class Founder:
         made = self.run(node, "genesis", "make", entries, "--file", genesis, *words).data
         assert made["rules"] == self.run(node, "genesis", "show", genesis).data["rules"]
         self.rules = " ".join(made["rules"])
-        self.run(node, "init", "--genesis", genesis, "--entries", entries)
+        self.run(node, "init", "--genesis", genesis, "--genesis-hash", made["short_hash"],
+                 "--entries", entries)
         return outcome(node)
 
     def setup(self, *words):

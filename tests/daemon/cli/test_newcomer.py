@@ -39,13 +39,16 @@ def bootstrap(folder):
     return yaml.safe_load((folder / "config.yaml").read_text())["bootstrap"]
 
 
-def test_init_warns_without_a_genesis_hash(context):
-    genesis = founded(context, "first") / "genesis.json"
-    second = command(context, pathlib.Path(context.folder, "second"))("init", "--genesis", genesis)
-    assert "not verified with --genesis-hash" in second.err
-    third = command(context, pathlib.Path(context.folder, "third"))(
-        "init", "--genesis", genesis, "--genesis-hash", second.data["genesis_hash"])
-    assert "not verified" not in third.err
+def test_init_requires_the_hash_of_a_received_genesis(context):
+    """The refusal does not reveal the hash, and a local node's own genesis needs no hash."""
+    own = founded(context, "first") / "genesis.json"
+    second = command(context, pathlib.Path(context.folder, "second"))("init", "--genesis", own)
+    genesis_hash = second.data["genesis_hash"]
+    received = shutil.copy(own, context.folder)
+    third = command(context, pathlib.Path(context.folder, "third"))
+    refusal = third("init", "--genesis", received, "--yes", expect=3).out
+    assert "add --genesis-hash" in refusal and genesis_hash[:8] not in refusal.replace("-", "")
+    third("init", "--genesis", received, "--genesis-hash", genesis_hash)
 
 
 def test_join_passes_dead_peers(context):

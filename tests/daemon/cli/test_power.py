@@ -119,7 +119,8 @@ def found_with_genesis(context, chain, token):
     other.write_text(genesis.read_text().replace('"timestamp"', '"block"'))
     refuses(cli, [([*home, "init", "--genesis", str(other), *source[2:]], CHECK_FAILED,
                    "but the genesis has erc5805, block")])
-    expect_in("power connect", cli(*home, "init", "--genesis", str(genesis), expect=0).err)
+    expect_in("power connect", cli(*home, "init", "--genesis", str(genesis), "--genesis-hash",
+                                   made["short_hash"], expect=0).err)
     connect = [*home, "power", "connect", *source[2:], "--finality-depth", "3"]
     expect_in("nothing was written", table(context, *connect, "--dry-run"))
     expect_in("restart the node", table(context, *connect))

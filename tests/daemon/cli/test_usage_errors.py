@@ -8,7 +8,7 @@ import subprocess
 
 import pytest
 
-from lib.network import Failure, wait_until
+from lib.network import CommandLine, Failure, wait_until
 
 PARAMS = ["standard.voting_ms=600000", "proposal.max_open=1024"]
 
@@ -181,9 +181,11 @@ def test_usage_pipes(context):
             raise Failure(f"another seed from {place}")
     piped(context, "name,stake,reputation\nann,5000,1\n", *keys, "--data-dir",
           data, "init", "--chain-id", "pipe", "--accounts", "FILE")
-    with open(os.path.join(data, "genesis.json")) as file:
+    genesis = os.path.join(data, "genesis.json")
+    shown = CommandLine(context.build).cli("genesis", "show", genesis, expect=0).data
+    with open(genesis) as file:
         piped(context, file.read(), "--data-dir", data + "2", "init",
-              "--genesis", "FILE")
+              "--genesis", "FILE", "--genesis-hash", shown["short_hash"])
     piped(context, "workers: 3\n", "--data-dir", data, "config", "check",
           "FILE")
     voters = os.path.join(context.folder, "voters.csv")

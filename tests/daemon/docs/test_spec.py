@@ -70,7 +70,8 @@ def test_spec_genesis(context):
         with open(path, "w") as out:
             json.dump(dict(reversed(each.items())), out)
         made = net.cli("--data-dir", os.path.join(context.folder, f"data{i}"),
-                       "init", "--genesis", path, expect=0).data
+                       "init", "--genesis", path, "--genesis-hash",
+                       Genesis(each, spec).hash.hex(), expect=0).data
         expect_equal(path, made["genesis_hash"],
                      Genesis(each, spec).hash.hex())
 

@@ -46,8 +46,7 @@ class Club(Founders):
         path = os.path.join(self.folder, "genesis.json")
         with open(path, "w") as file:
             json.dump(self.genesis_file(), file)
-        self.at(0, "init", "--genesis", path, "--entries", self.entries,
-                expect=0)
+        self.init(0, path, self.cli("genesis", "show", path, expect=0).data["short_hash"])
         self.start()
         self.node = self.nodes[0]
         self.follower = Follower(self.node, context.source / "doc" / "spec")

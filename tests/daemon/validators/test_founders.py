@@ -124,7 +124,8 @@ def test_founders_recorded(context):
             shutil.copytree(os.path.join(record, name, "keys"), folder)
             for file in os.listdir(folder):
                 os.chmod(os.path.join(folder, file), 0o600)
-            founders.at(i, "init", "--genesis", genesis, "--bootstrap",
+            founders.at(i, "init", "--genesis", genesis, "--genesis-hash",
+                        made["short_hash"], "--bootstrap",
                         f"{keys[1 - i]}@{founders.addresses[1 - i]}",
                         "--listen", founders.addresses[i], expect=0)
         start(founders)
@@ -150,9 +151,9 @@ def test_founders_listen(context):
             file.write(founders.at(i, "genesis", "entry", "--chain-id", "coop",
                                    "--name", "one", "--address", address,
                                    expect=0).out)
-        founders.cli("genesis", "make", entry, "--file", genesis, *FIRST_ACCOUNT, expect=0)
+        made = founders.cli("genesis", "make", entry, "--file", genesis, *FIRST_ACCOUNT, expect=0)
         founders.at(i, "init", "--genesis", genesis, "--entries", entry,
-                    expect=0)
+                    "--genesis-hash", made.data["short_hash"], expect=0)
         settings = {row["key"]: row["value"] for row in
                     founders.at(i, "config", "show", expect=0).data}
         if settings["listen"] != wanted or settings["advertise"] != address:
