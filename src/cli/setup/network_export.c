@@ -41,18 +41,20 @@ static enum err add_self(struct network_peers *peers, const struct cli *cli,
 	return network_peers_add(peers, self.text, text);
 }
 
-static void warn_about_hidden(const struct cli *cli, const json_t *node)
+static enum err refuse_hidden(const json_t *node, struct err_text *text)
 {
-	cli_note(cli,
-		 "warning: the file reveals the address of node %s, which is "
-		 "hidden behind sentries and accepts no connections; list an "
-		 "observer instead",
-		 json_get_text(node, "node_id"));
+	return err_set(text, ERR_USAGE,
+		       "the file would reveal the address of node %s, which is "
+		       "hidden behind sentries and accepts no connections; "
+		       "name an observer with --peer instead",
+		       json_get_text(node, "node_id"));
 }
 
 /* Returns an exit code. */
 static int check_for_hidden(struct cli *cli, const struct network_peers *peers)
 {
+	struct err_text text = {""};
+	enum err e = ERR_OK;
 	json_t *known, *row;
 	size_t i;
 	const int code =
@@ -66,25 +68,18 @@ static int check_for_hidden(struct cli *cli, const struct network_peers *peers)
 		if (json_get_flag(row, "hidden") &&
 		    json_get_key(json_object_get(row, "node_id"), &key) &&
 		    network_peers_find(peers, &key))
-			warn_about_hidden(cli, row);
+			e = refuse_hidden(row, &text);
 	}
 	json_decref(known);
-	return 0;
+	return e ? cli_fail_code(cli, e, text.text) : 0;
 }
 
 static void warn_about_self(const struct cli *cli, const json_t *status)
 {
-	if (json_get_number(status, "sentries") > 0) {
-		warn_about_hidden(cli, status);
-		return;
-	}
 	if (strcmp(json_get_text(status, "strangers"), "refuse") == 0)
 		cli_note(cli, "warning: this node has `strangers: refuse`, so "
 			      "new nodes cannot join through it; list an "
 			      "observer with --peer and --no-self");
-	if (strcmp(json_get_text(status, "role"), "validator") == 0)
-		cli_note(cli, "warning: the file reveals the address of this "
-			      "validator; --no-self omits it");
 }
 
 static void warn_about_loopback(const struct cli *cli,
@@ -127,6 +122,9 @@ static enum err take_status(struct network_file *file, const struct cli *cli,
 		return err_set(text, ERR_USAGE,
 			       "the network file needs a bootstrap peer; name "
 			       "one with --peer PUBKEY@HOST:PORT");
+	if (network_peers_find(peers, &self) &&
+	    json_get_number(status, "sentries") > 0)
+		return refuse_hidden(status, text);
 	if (network_peers_find(peers, &self))
 		warn_about_self(cli, status);
 	warn_about_loopback(cli, peers);
@@ -218,7 +216,8 @@ const struct cli_command COMMAND_NETWORK_EXPORT = {
 		   "--network\". It contains the network name, the genesis "
 		   "hash, the newest certified checkpoint, the peers given "
 		   "with --peer and this node's advertised address. It reveals "
-		   "no other address.",
+		   "no other address, and refuses a peer that is hidden behind "
+		   "sentries.",
 	.options = EXPORT_OPTIONS,
 	.no_dry_run = true,
 	.is_local = true,

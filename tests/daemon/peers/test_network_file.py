@@ -85,7 +85,7 @@ def test_network_file_export(context: Context) -> None:
     node, other = net.nodes
     result = node.cli("network", "export", expect=0)
     expect("the peers", result.data["bootstrap"], [address(node)])
-    for warning in ("loopback", "strangers: refuse", "address of this validator"):
+    for warning in ("loopback", "strangers: refuse"):
         expect_in(warning, result.err)
     named = ("network", "export", "--peer", address(other))
     expect("the peers", node.cli(*named, expect=0).data["bootstrap"],

@@ -47,9 +47,10 @@ def wait_until_all_are_online(net):
                    and not metrics(node).get("validators_offline"))
 
 
-def export_warns(node, peer):
-    result = node.cli("network", "export", "--peer", address(peer), expect=0)
-    return f"{peer.node_id}, which is hidden behind sentries" in result.err
+def export_refuses(node, peer):
+    result = node.cli("network", "export", "--peer", address(peer))
+    return (result.code == 3 and address(peer) not in result.out
+            and f"{peer.node_id}, which is hidden behind sentries" in result.out)
 
 
 @pytest.mark.core
@@ -82,8 +83,8 @@ def test_sentry_relays_a_validator(context):
         "--title", "More weight", "--action", f"validators add {other.node_id} 101", "--dry-run"), 0.3)
 
     for node in net.nodes:
-        wait_until(f"the export of {node.name} warns", 60, lambda node=node: export_warns(node, hidden))
-        require(not export_warns(node, other), f"{node.name} reports a public validator as hidden")
+        wait_until(f"the export of {node.name} refuses", 60, lambda node=node: export_refuses(node, hidden))
+        require(not export_refuses(node, other), f"{node.name} reports a public validator as hidden")
     exported = hidden.cli("network", "export", "--peer", address(sentry), expect=0).data
     expect("the exported peers", exported["bootstrap"], [address(sentry)])
 
