@@ -58,7 +58,7 @@ bool book_accepts(const struct book *b, const struct public_key *key,
 
 static bool stays(const struct book_entry *e)
 {
-	return book_admits(e) || e->banned_until_ms > 0;
+	return book_admits(e) || e->banned_until_ms > 0 || e->is_removed;
 }
 
 static unsigned bucket_of(const struct book *b, const struct public_key *source)
@@ -198,7 +198,10 @@ void book_configure(struct book *b, const struct public_key *key,
 
 void book_add(struct book *b, const struct public_key *key)
 {
-	book_get(b, key)->is_added = true;
+	struct book_entry *e = book_get(b, key);
+
+	e->is_added = true;
+	e->is_removed = false;
 	b->changed = b->is_urgent = true;
 }
 
@@ -417,6 +420,7 @@ bool book_remove(struct book *b, const struct public_key *key)
 	if (!e || !(e->is_added || e->is_remembered || book_has_address(e)))
 		return false;
 	e->is_added = false;
+	e->is_removed = e->is_bootstrap;
 	memset(e->record.host, 0, sizeof(e->record.host));
 	memset(e->configured_host, 0, sizeof(e->configured_host));
 	e->forgotten = true;
@@ -424,4 +428,17 @@ bool book_remove(struct book *b, const struct public_key *key)
 	b->changed = b->is_urgent = true;
 	drop_if_empty(b, e);
 	return true;
+}
+
+void book_expire_removals(struct book *b)
+{
+	struct book_entry *e, *next;
+
+	HASH_ITER (hh, b->entries, e, next) {
+		if (!e->is_removed || e->is_bootstrap)
+			continue;
+		e->is_removed = false;
+		b->changed = true;
+		drop_if_empty(b, e);
+	}
 }

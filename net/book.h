@@ -22,7 +22,9 @@ struct book_entry {
 	struct address_record record; /* signed by the peer; host "" if none */
 	char configured_host[ADDRESS_HOST_BYTES]; /* by the operator, or "" */
 	uint16_t configured_port;
-	bool is_added; /* by the operator, with or without an address */
+	bool is_added;	   /* by the operator, with or without an address */
+	bool is_bootstrap; /* in this process's configuration; not on disk */
+	bool is_removed;   /* by the operator, although `is_bootstrap` */
 	char declared_host[ADDRESS_HOST_BYTES]; /* in the ledger, or "" */
 	uint16_t declared_port;
 	bool forgotten;		  /* the declared one, by the operator */
@@ -118,8 +120,11 @@ void book_explain_ban(struct book *b, const struct public_key *key,
 bool book_is_banned(const struct book *b, const struct public_key *key,
 		    uint64_t now_ms);
 /* Forget the address and the operator's admission; a pin or ban stays. False
- * when there was neither. */
+ * when there was neither. The removal of a bootstrap peer is stored, so that
+ * the next start does not add the peer again. */
 bool book_remove(struct book *b, const struct public_key *key);
+/* Forget the removals of peers that are no longer bootstrap peers. */
+void book_expire_removals(struct book *b);
 
 /* Where to dial next: what the operator said, then what the peer said, then
  * what the ledger says of it, in turns as dials fail. False when there is no

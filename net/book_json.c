@@ -79,6 +79,8 @@ static json_t *entry_json(const struct book_entry *e)
 	} else if (e->is_added) {
 		json_object_set_new(o, "admitted", json_true());
 	}
+	if (e->is_removed)
+		json_object_set_new(o, "removed", json_true());
 	if (e->seen_ms)
 		json_object_set_new(o, "seen_ms", json_u64(e->seen_ms));
 	if (e->banned_until_ms)
@@ -178,6 +180,8 @@ static bool read_entry(struct book *b, const json_t *o, uint64_t now_ms)
 	}
 	if (json_is_true(json_object_get(o, "admitted")))
 		book_add(b, &r.key);
+	if (json_is_true(json_object_get(o, "removed")))
+		book_get(b, &r.key)->is_removed = true;
 	if (banned > now_ms)
 		book_ban(b, &r.key, banned);
 	if (reason)

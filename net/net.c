@@ -187,6 +187,7 @@ static enum err take_bootstrap(struct net *n, const struct net_config *c,
 		char address[NET_ADDRESS_BYTES];
 		struct public_key key;
 		struct err_text problem;
+		struct book_entry *entry;
 		enum err e =
 			net_address_parse(&key, address, c->bootstrap[i], why);
 
@@ -194,10 +195,20 @@ static enum err take_bootstrap(struct net *n, const struct net_config *c,
 			return e;
 		if (public_key_equal(&key, &n->self))
 			continue;
-		if (net_peer_add(n, c->bootstrap[i], &problem) != ERR_OK)
+		entry = book_find(&n->book, &key);
+		if (entry && entry->is_removed)
+			log_info(NET,
+				 "ignoring the bootstrap peer %s, which was "
+				 "removed; \"peer add\" adds it again",
+				 c->bootstrap[i]);
+		else if (net_peer_add(n, c->bootstrap[i], &problem) != ERR_OK)
 			log_warn(NET, "ignoring a bootstrap peer: %s",
 				 problem.text);
+		entry = book_find(&n->book, &key);
+		if (entry)
+			entry->is_bootstrap = true;
 	}
+	book_expire_removals(&n->book);
 	return ERR_OK;
 }
 

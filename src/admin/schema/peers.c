@@ -90,7 +90,7 @@ static const struct rpc_param NODE_PARAMS[] = {
 
 RPC_METHOD(PEER_REMOVE, "peer.remove", RPC_OPERATE, RPC_PRIVATE,
 	   .doc = "Remove a peer from the address book and disconnect from it. "
-		  "A peer in the setting bootstrap returns at the next start.",
+		  "The node then ignores its entry in the setting bootstrap.",
 	   .params = NODE_PARAMS, .result = RPC_NO_FIELDS,
 	   .errors = RPC_ERRORS(ERR_PEER_UNKNOWN, ERR_CONFIG), .audited = true);
 

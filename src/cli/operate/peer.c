@@ -5,8 +5,6 @@
 #include "config/config_file.h"
 
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 static void show_done(struct cli *cli, const json_t *value)
 {
@@ -50,35 +48,21 @@ static json_t *params_peer(struct cli *cli, int *failed)
 	return id_params(cli, ID_PEER, cli->words[0], failed);
 }
 
-static enum err edit_config(const struct cli *cli, const char *node_id,
-			    bool *is_changed, struct err_text *text)
-{
-	const char *variable = getenv("BCAI_GOVD_BOOTSTRAP");
-	char path[FILE_PATH_BYTES];
-
-	if (cli_names_socket_alone(cli) ||
-	    (cli_option(cli, "socket") && !cli_option(cli, "data-dir")))
-		return err_set(text, ERR_CONFIG,
-			       "config.yaml is not checked without --data-dir");
-	if (variable && strcasestr(variable, node_id))
-		return err_set(text, ERR_CONFIG,
-			       "BCAI_GOVD_BOOTSTRAP lists the peer");
-	if (!file_is_there(cli->data_dir, "config.yaml") ||
-	    file_path(path, cli->data_dir, "config.yaml"))
-		return ERR_OK;
-	return config_file_drop_bootstrap(path, node_id, is_changed, text);
-}
-
-/* The node adds the peers of `bootstrap` again at every start. */
+/* The address book records the removal. The configuration is edited too,
+ * because it applies again if the address book is lost. */
 static void drop_from_bootstrap(const struct cli *cli, const char *node_id)
 {
 	struct err_text text = {""};
+	char path[FILE_PATH_BYTES];
 	bool is_changed = false;
 
-	if (edit_config(cli, node_id, &is_changed, &text))
-		cli_note(cli,
-			 "warning: %s; the peer returns at the next start "
-			 "unless it is absent from the setting bootstrap",
+	if (cli_names_socket_alone(cli) ||
+	    (cli_option(cli, "socket") && !cli_option(cli, "data-dir")) ||
+	    !file_is_there(cli->data_dir, "config.yaml") ||
+	    file_path(path, cli->data_dir, "config.yaml"))
+		return;
+	if (config_file_drop_bootstrap(path, node_id, &is_changed, &text))
+		cli_note(cli, "%s; the node ignores the peer in bootstrap",
 			 text.text);
 	else if (is_changed)
 		cli_note(cli, "deleted the peer from bootstrap in config.yaml");
@@ -104,7 +88,9 @@ const struct cli_command COMMAND_PEER_REMOVE = {
 	.arguments_max = 1,
 	.arguments = "PUBKEY",
 	.doc = "Remove a peer from the address book",
-	.details = "Also deletes the peer from bootstrap in config.yaml. A "
+	.details = "Also deletes the peer from bootstrap in config.yaml. If it "
+		   "stays in that setting, the node ignores it there until "
+		   "\"peer add\". A "
 		   "validator is connected again automatically; \"peer ban\" "
 		   "prevents that.",
 	.is_local = true,

@@ -82,11 +82,21 @@ def test_peers_removed_from_bootstrap(context):
     def remove(peer, *words):
         return for_people(node, "--data-dir", node.folder, "peer", "remove", peer.node_id, *words)
 
+    def admitted_after_restart():
+        node.stop()
+        node.start()
+        return {row["node_id"] for row in node.rpc("peer.list")["peers"] if row["operator_admitted"]}
+
     for other in first, second:
         other.stop()
     config.write_text(f"{start}bootstrap: [{', '.join(entries)}]\n")
-    expect_in("returns at the next start", node.cli(
+    assert admitted_after_restart() == {first.node_id, second.node_id}
+    expect_in("cannot be edited", node.cli(
         "--data-dir", node.folder, "peer", "remove", first.node_id, expect=0).err)
+    for _ in range(2):
+        assert admitted_after_restart() == {second.node_id}
+    node.cli("peer", "add", entries[0].strip('"'), expect=0)
+    assert admitted_after_restart() == {first.node_id, second.node_id}
     node.stop()
     config.write_text(f"{start}bootstrap:\n  - {entries[0]}\n  # ours\n  - {entries[1]}\n")
     node.start()
