@@ -136,6 +136,9 @@ class RecordedNetwork(Nodes):
         if clock or stop_time.exists():
             self.clock = clock or Clock(context)
             self.move_on(stopped - time.time())
+        elif len(json.loads(text)["nodes"]) == 1:
+            # After a long stop, an only validator needs a synchronised clock.
+            self.clock = Clock(context)
         self.cli("testnet", "start", "--dir", folder, expect=0, timeout=120)
         with open(book) as file:
             self.up = json.load(file)

@@ -60,13 +60,15 @@ DIRECTED_TEST(a_month_offline_ends_with_synchronisation)
 	EXPECT(follows_clock());
 }
 
-DIRECTED_TEST(a_machine_without_a_time_service_only_warns)
+DIRECTED_TEST(a_machine_without_a_time_service_accepts_only_days)
 {
 	time_servers_are_down = true;
 	start_in_mode("auto", 1);
-	clock_jumps_set(MONTH_MS, true);
+	clock_jumps_set(3 * MS_DAY, true);
 	EXPECT(follows_clock());
 	EXPECT(hosts->node->clock_hold.accepted_ms > 0);
+	clock_jumps_set(MONTH_MS, true);
+	EXPECT(!follows_clock());
 }
 
 DIRECTED_TEST(blocks_of_other_validators_end_the_wait_for_the_clock)

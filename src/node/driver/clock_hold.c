@@ -9,7 +9,8 @@
 #include <string.h>
 
 /* Backups omit this file, because it describes the machine. */
-#define MARK_FILE "clock-synchronised"
+#define MARK_FILE	  "clock-synchronised"
+#define UNVERIFIED_MAX_MS (7 * MS_DAY)
 #define ACCEPTED_TEXT                                                          \
 	"block time jumped by %s, and this machine's clock is not known to "   \
 	"be synchronised; check the date; with the setting \"clock_jumps: "    \
@@ -25,13 +26,17 @@ bool clock_hold_is_enabled(const struct node *n)
 	return !has_mode(n, "warn");
 }
 
-/* Without a time service, every long outage would need the operator. */
+/* Without a time service, every outage would need the operator, so only a long
+ * jump waits, and only if no other validator can reject it. */
 static bool must_wait(const struct node *n, enum clock_sync sync)
 {
-	return node_is_validator(n) &&
-	       (has_mode(n, "wait") ||
-		(has_mode(n, "auto") && n->clock_hold.expects_sync &&
-		 sync != CLOCK_SYNC_UNKNOWN));
+	const struct clock_hold *h = &n->clock_hold;
+
+	if (!node_is_validator(n) || !has_mode(n, "auto"))
+		return node_is_validator(n) && has_mode(n, "wait");
+	return (h->expects_sync && sync != CLOCK_SYNC_UNKNOWN) ||
+	       (h->jump_ms > UNVERIFIED_MAX_MS &&
+		epoch_is_own_quorum(n, &n->voters));
 }
 
 /* The mark keeps the protection at a boot whose time service fails to start. */
@@ -185,14 +190,6 @@ bool clock_hold_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 	return true;
 }
 
-/* Other validators reject a block with a wrong date, unless they are not
- * needed to finalise it. */
-static bool is_unprotected(const struct node *n)
-{
-	return epoch_is_own_quorum(n, &n->voters) && has_mode(n, "auto") &&
-	       !must_wait(n, clock_sync_query());
-}
-
 void clock_hold_health(const struct node *n, struct admin_check *row)
 {
 	char span[SPAN_BYTES];
@@ -203,13 +200,5 @@ void clock_hold_health(const struct node *n, struct admin_check *row)
 		row->is_warning = true;
 		snprintf(row->text, sizeof(row->text), ACCEPTED_TEXT,
 			 span_text(span, n->clock_hold.accepted_ms));
-	} else if (row->ok && is_unprotected(n)) {
-		const size_t used = strlen(row->text);
-
-		row->is_warning = true;
-		snprintf(row->text + used, sizeof(row->text) - used,
-			 "; this machine reports no synchronisation, so "
-			 "\"clock_jumps: auto\" would accept a wrong date; see "
-			 "doc/operations/clock.md");
 	}
 }

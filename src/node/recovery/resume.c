@@ -142,6 +142,10 @@ static const char *find_obstacle(const struct node *n,
 	if (report->evidence == DOUBT_LATER_SET && is_later_set_running(n))
 		return "the later validator set is running, so this node must "
 		       "catch up; see the row synced of \"bcai-gov health\"";
+	/* The gap would end at the trusted time, before the lost blocks. */
+	if (n->clock_hold.is_active)
+		return "the node is waiting for its clock; correct it, or if "
+		       "the date is right, run \"bcai-gov clock confirm\"";
 	if (report->is_pending)
 		return "the node is still listening to its peers, or catching "
 		       "up";

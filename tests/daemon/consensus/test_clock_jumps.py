@@ -106,8 +106,7 @@ def test_a_wrong_clock_leaves_no_trace(context):
 
 @pytest.mark.parametrize("validators", [1, 4])
 def test_validators_wait_without_any_setting(context, validators):
-    """The protection does not depend on `setup`. Only a validator that alone has a quorum
-    warns of a machine without a report."""
+    """The protection does not depend on `setup`."""
     clock = Clock(context)
     node = context.network(validators=validators, clock=clock).nodes[0]
 
@@ -115,8 +114,6 @@ def test_validators_wait_without_any_setting(context, validators):
         return finding(node.rpc("node.health")["checks"])
 
     assert "clock_jumps" not in pathlib.Path(node.folder, "config.yaml").read_text()
-    clock.report(REFUSED)
-    assert ("reports no synchronisation" in row()["text"]) == (validators == 1)
     clock.report(UNSYNCHRONISED)
     clock.set(YEAR_S)
     wait_until("the node waits", WAIT_S, lambda: "waiting for the clock" in row()["text"])
@@ -197,19 +194,18 @@ def test_synchronisation_or_confirmation_ends_the_wait(context):
         server.wait_for_row("waiting for the clock")
 
 
-def test_a_host_without_a_report_warns_and_can_opt_in(context):
-    """If the kernel's state cannot be read, only `clock_jumps: wait` stops the validator."""
+def test_a_host_without_a_report_accepts_only_days(context):
+    """If the kernel's state cannot be read, the only validator resumes after a weekend, but
+    waits after a longer jump. With `clock_jumps: wait`, it always waits."""
     server = Server(context)
     with server.running():
         server.open_vote()
-        for state in (SYNCHRONISED, REFUSED):
-            server.clock.report(state)
-            row = finding(server("doctor", expect=None), "clock")
-            assert row["ok"] and ("reports no synchronisation" in row["text"]) == (state == REFUSED)
-        server.jump(30 * DAY_S, REFUSED)
-        server.wait_for_block(30 * DAY_S)
+        server.jump(3 * DAY_S, REFUSED)
+        server.wait_for_block(3 * DAY_S)
         assert server.row()["ok"] and "clock_jumps: wait" in server.row()["text"]
-    server.jump(YEAR_S, REFUSED)
+        server.jump(YEAR_S, REFUSED)
+        server.wait_for_row("waiting for the clock")
+    server.jump(4 * DAY_S, REFUSED)
     with server.running("clock_jumps=wait"):
         server.wait_for_row("waiting for the clock")
 
@@ -350,3 +346,21 @@ def test_a_refused_clock_sends_alerts_but_no_reminder(context):
         site("mail", "--once")
         reminder, = server.take()
         assert "you have not voted: Roof" in reminder.text
+
+
+def test_a_rollback_waits_for_the_clock(context):
+    """The recorded gap ends at the node's time, so that time must be verified."""
+    server = Server(context)
+    gone = f"bootstrap={'58' + '66' * 31}@127.0.0.1:1"
+    with server.running():
+        server.open_vote()
+    server("key", "recover-sign-log", "--replace", "--yes")
+    server.jump(30 * DAY_S)
+    with server.running(gone):
+        server.wait_for_row("waiting for the clock")
+        assert "clock confirm" in server.node.rpc("validator.recovery")["obstacle"]
+        with pytest.raises(RpcError, match="waiting for its clock"):
+            server.node.rpc("validator.resume", evidence="sign-log", risk="rollback")
+        server("clock", "confirm", "--yes")
+        assert server("validator", "resume", "--yes")["confirmed"]
+        server.wait_for_block(30 * DAY_S)
