@@ -9,6 +9,7 @@
 #include "config/alert_check.h"
 #include "config/config.h"
 #include "config/listen_check.h"
+#include "config/machine.h"
 #include "config/path_check.h"
 #include "config/config_peers.h"
 #include "config/preflight.h"
@@ -361,7 +362,9 @@ static int run(struct daemon *daemon)
 	enum err e;
 
 	listeners_await(&daemon->listeners, config);
-	e = node_new(&node, loop, config, stop_signals_catch, &text);
+	e = machine_claim(config, &text);
+	if (e == ERR_OK)
+		e = node_new(&node, loop, config, stop_signals_catch, &text);
 	if (e == ERR_OK)
 		e = listeners_attach(&daemon->listeners, node, &text);
 	if (e != ERR_OK) {

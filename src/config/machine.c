@@ -1,0 +1,59 @@
+#include "config/machine.h"
+
+#include "base/files.h"
+#include "base/log.h"
+#include "base/text.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Written at every boot, before network-online.target. */
+#define INSTANCE_FILE "/run/cloud-init/.instance-id"
+#define ID_BYTES_MAX  1024U
+
+/* NULL if the file is missing, unreadable or empty. The caller frees the ID. */
+static char *read_id(const char *path)
+{
+	char *id = NULL;
+
+	if (!text_read(&id, path, ID_BYTES_MAX, NULL) && id[0])
+		return id;
+	free(id);
+	return NULL;
+}
+
+static enum err compare_or_record(const char *path, const char *id,
+				  struct err_text *text)
+{
+	char *recorded = read_id(path);
+	struct err_text why = {""};
+	enum err e = ERR_OK;
+
+	if (recorded && strcmp(recorded, id) != 0)
+		e = err_set(text, ERR_KEY_ELSEWHERE,
+			    "this data comes from another machine; stop the "
+			    "node there, then run \"bcai-gov key "
+			    "recover-sign-log --replace\" here; if the disk "
+			    "was moved and is no copy, only delete the file "
+			    "\"" MACHINE_MARK "\" in the data directory");
+	else if (!recorded && file_replace(path, id, strlen(id), 0640, &why))
+		log_warn(NODE, "cannot record this machine: %s", why.text);
+	free(recorded);
+	return e;
+}
+
+enum err machine_claim(const struct config *config, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+
+	if (strcmp(config->role, "observer") == 0 ||
+	    !file_is_there(config->data_dir, "genesis.json") ||
+	    file_path(path, config->data_dir, MACHINE_MARK))
+		return ERR_OK;
+
+	char *id = read_id(INSTANCE_FILE);
+	const enum err e = id ? compare_or_record(path, id, text) : ERR_OK;
+
+	free(id);
+	return e;
+}
