@@ -13,7 +13,7 @@ from lib.anvil import KEYS, Anvil
 from lib.assertions import expect
 from lib.basics import wait_until
 from lib.chain_network import DAY_S, SharedClock
-from lib.decisions import PAY_AGAIN
+from lib.decisions import confirming_repeats
 from lib.evm import COIN
 from lib.founders import Founders
 from lib.network import NEVER_A_HALT_MS
@@ -134,10 +134,9 @@ class Community(Founders):
             self.members.run(f"{printed_proposal(output)} --as {self.voter}")))
 
     def decide(self, kind, *actions):
-        return self.approve(self.nodes[0].cli(
-            "proposal", "submit", "--as", self.voter, "--type", kind, "--title", "A decision",
-            *(word for action in actions for word in ("--action", action)),
-            *PAY_AGAIN, expect=0).data["proposal"])
+        return self.approve(confirming_repeats(
+            self.nodes[0], "proposal", "submit", "--as", self.voter, "--type", kind, "--title", "A decision",
+            *(word for action in actions for word in ("--action", action)))["proposal"])
 
     def wait_executed(self, number):
         self.wait_state(number, "executed", seconds=90)

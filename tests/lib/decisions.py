@@ -2,8 +2,11 @@
 
 import concurrent.futures
 import itertools
+import re
 
+from lib.assertions import require
 from lib.chain_network import controls_time, open_chains, wait_outcome
+from lib.network import Node
 
 __all__ = ["FRIEND", "OTHER", "VOTERS", "call", "cast_ballots", "decide", "execution",
            "open_chains", "passed", "propose", "vote_for"]
@@ -13,8 +16,6 @@ VOTERS = ["alice_whale", "bob_dev", "charlie_user", "diana_validator",
 # Who gets paid.
 FRIEND = "0x00000000000000000000000000000000000a11ce"
 OTHER = "0x0000000000000000000000000000000000010b0b"
-# Confirms every repeated payment, for tests that have another subject.
-PAY_AGAIN = ("--pay-again", "1-256@1000000")
 # Accepts whatever a test leaves in the contracts of a chain that it closes.
 ACCEPT_LOSS = ("--accept-loss", f"{10**12}coins,{10**12}tokens,unknown")
 
@@ -25,6 +26,16 @@ def call(chain, target, signature, *words, gas=200000, value=0):
     return (f"call {chain.id} {target} {data} gas={gas} "
             f"code={chain.code_hash(target)[2:]}"
             + (f" value={value}" if value else ""))
+
+
+def confirming_repeats(node: Node, *words: str) -> dict:
+    """Run a command, and confirm the repeated payments that it reports. A concurrent proposal can add more."""
+    confirmation = []
+    while (result := node.cli(*words, *confirmation)).code != 0:
+        printed = re.findall(r"--pay-again \d[\d@,-]*", result.out + result.err)
+        require(printed and printed[0].split() != confirmation, f"{words}: {result.out} {result.err}")
+        confirmation = printed[0].split()
+    return result.data
 
 
 def propose(net, proposals):
@@ -41,9 +52,8 @@ def propose(net, proposals):
         words = [w for action in actions for w in ("--action", action)]
         if any(action.startswith("close-chain") for action in actions):
             words += ACCEPT_LOSS
-        return node.cli("proposal", "submit", "--as", "henry_dao", "--type",
-                        kind, "--title", title, *words, *nonce, *PAY_AGAIN,
-                        expect=0).data["proposal"]
+        return confirming_repeats(node, "proposal", "submit", "--as", "henry_dao", "--type", kind,
+                                  "--title", title, *words, *nonce)["proposal"]
     with concurrent.futures.ThreadPoolExecutor(len(proposals)) as pool:
         return list(pool.map(submit, itertools.cycle(net.alive), nonces,
                              proposals))

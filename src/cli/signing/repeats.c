@@ -213,6 +213,20 @@ bool payload_is_emergency(const struct payload *payload)
 		payload->submit.type == TYPE_EMERGENCY);
 }
 
+/* A confirmation must name the newest repeated proposal. A higher number would
+ * also confirm repetitions that its author has never seen. */
+static void check_confirmed(struct check *c)
+{
+	for (unsigned i = 1; i <= NUMBERS_MAX && !c->first.text[0]; i++)
+		if (c->found.newest[i] > 0 &&
+		    c->confirmed.newest[i] > c->found.newest[i])
+			(void)err_set(&c->first, ERR_REPEATED_PAYMENT,
+				      "number %u repeats a payment, but not of "
+				      "proposal #%" PRIu64
+				      ", which --pay-again names",
+				      i, c->confirmed.newest[i] - 1);
+}
+
 int repeats_check_replacing(struct cli *cli, const struct payload *payload,
 			    const json_t *replaced)
 {
@@ -230,6 +244,7 @@ int repeats_check_replacing(struct cli *cli, const struct payload *payload,
 				     "refusal prints, such as 1-3@12,5");
 	c.is_emergency = payload_is_emergency(payload);
 	failed = search_payload(&c, payload);
+	check_confirmed(&c);
 	if (failed || !c.first.text[0])
 		return failed;
 	write_list(list, &c.found);

@@ -11,7 +11,7 @@
 		"pay-again", "LIST", false,                                    \
 			"Confirm repeated payments as intended, as the "       \
 			"refusal names them: 1-3@12 confirms that actions 1 "  \
-			"to 3 repeat proposal 12 or an earlier one"            \
+			"to 3 repeat proposal 12, and no later one"            \
 	}
 
 /* That option, --accept-loss, and those of every command that signs. */

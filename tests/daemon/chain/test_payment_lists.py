@@ -77,6 +77,8 @@ def test_a_repeated_payment_needs_its_confirmation(context):
     first = submit(net, rows)["proposal"]
     expect_in(f"#{first}, which is not decided yet", refused(rows))
     expect_in("action 2 repeats", refused(rows, "--pay-again", f"1@{first}"))
+    # A script cannot confirm future repetitions in advance.
+    expect_in("not of proposal #1000000", refused(rows, "--pay-again", "1-256@1000000"))
     # This confirmation is longer than a hint.
     long = node.cli("proposal", "submit", "--as", "henry_dao", "--title", "Long", *32 * (
         "--action", f"transfer {chain.id} coin {FRIEND} 1coins",

@@ -11,7 +11,7 @@ from lib import elections
 from lib.assertions import expect, expect_in
 from lib.chain_network import DAY_S, verified_network, wait_outcome, wait_status
 from lib.context import SOURCE, Context
-from lib.decisions import FRIEND, OTHER, PAY_AGAIN, call, passed, propose, vote_for
+from lib.decisions import FRIEND, OTHER, call, passed, propose, vote_for
 from lib.evm import COIN, IMPLEMENTATION
 from lib.gateway_calls import later, send_as
 from lib.network import NEVER_A_HALT_MS, wait_until
@@ -180,14 +180,15 @@ def test_waiting_payments_are_explained_and_not_repeated_silently(context: Conte
     def repeats(coins: int) -> list | None:
         return dao.node.cli(
             "proposal", "submit", "--as", "henry_dao", "--title", "Again", "--dry-run", "--action",
-            pay(dao.chain, FRIEND, coins * COIN)[2][0], *PAY_AGAIN, expect=0).data["preview"].get("repeats")
+            pay(dao.chain, FRIEND, coins * COIN)[2][0], "--pay-again", f"1@{copy}",
+            expect=0).data["preview"].get("repeats")
     expect("an equal payment", repeats(150), [{"proposal": number, "status": "waiting", "actions": [1]},
                                               {"proposal": copy, "status": "open", "actions": [1]}])
     expect("another amount", repeats(151), None)
     projects = [{"label": f"Project {i}", "cost": cost, "payee": FRIEND}
                 for i, cost in enumerate(("149", "150", "3"))]
     election = elections.create(dao.node, "henry_dao", "greedy", projects, "--chain", str(dao.chain.id),
-                                *PAY_AGAIN, type="treasury", budget="200")
+                                "--pay-again", f"2@{copy}", type="treasury", budget="200")
     expect("the warnings about an election", re.findall(
         r"(option \d) repeats a payment or call of proposal #(\d)",
         plain(dao.net, "proposal", "show", str(election))),
