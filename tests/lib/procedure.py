@@ -69,10 +69,10 @@ class Step:
         if not error:
             expect("commands of the page that were not run", self.unused, set())
 
-    def substeps(self):
+    def substeps(self, indent="   "):
         """The items of a numbered list inside this step."""
         return [Step(text, self.values) for text in re.findall(
-            r"^   \d+\. (.*\n(?:      .*\n)*)", self.text, re.M)]
+            rf"^{indent}\d+\. (.*\n(?:{indent}   .*\n)*)", self.text, re.M)]
 
     def find(self, start, among):
         """The entry that equals `start`, or else the only entry that begins with it."""
@@ -141,8 +141,7 @@ class Page:
 
     def steps(self, title):
         """The items of the numbered list under a heading."""
-        return [Step(text, self.values) for text in re.findall(
-            r"^\d+\. (.*\n(?:   .*\n)*)", self.section(title).text, re.M)]
+        return self.section(title).substeps(indent="")
 
 
 def row(output, name):
