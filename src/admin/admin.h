@@ -756,13 +756,14 @@ struct admin_backend {
 	/* The same from a reading that all share, and what the treasury of an
 	 * open chain holds of a token (zeros: the coin): {amount, decimals,
 	 * symbol, read_ms}. ERR_BUSY: admin_resume() follows. ERR_RATE_LIMITED,
-	 * ERR_NO_MAIN_CHAIN, and those of the chain. */
+	 * ERR_NO_MAIN_CHAIN, and those of the chain. A balance is not older
+	 * than the monotonic time `since_ms`. */
 	enum err (*simulate_shared)(void *ctx, struct json_t **out,
 				    uint64_t chain,
 				    const struct chain_batch_data *batch,
 				    bool is_proposed, struct err_text *text);
 	enum err (*balance)(void *ctx, struct json_t **out, uint64_t chain,
-			    const struct evm_address *token);
+			    const struct evm_address *token, uint64_t since_ms);
 	/* The same for the result of chain.account. */
 	enum err (*account)(void *ctx, struct json_t **out, uint64_t chain,
 			    const struct evm_address *address);

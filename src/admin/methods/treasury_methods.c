@@ -306,12 +306,17 @@ static enum err push_balance(struct rpc_call *call, json_t *row, json_t *list,
 			     uint64_t chain, const struct evm_address *token)
 {
 	const struct admin_server *s = call->server;
+	const uint64_t since_ms =
+		json_get_flag(call->params, "fresh") ? call->arrived_ms : 0;
 	json_t *o;
-	enum err e = s->backend->balance(s->ctx, &o, chain, token);
+	const enum err e =
+		s->backend->balance(s->ctx, &o, chain, token, since_ms);
 
 	if (e == ERR_BUSY)
 		call->fetching = true;
-	if (e)
+	/* Without the allowance for a fresh balance, add the last known one. */
+	if (e && (e != ERR_RATE_LIMITED ||
+		  s->backend->balance(s->ctx, &o, chain, token, 0)))
 		return e;
 	move_field(row, o, "safe");
 	move_field(row, o, "module_enabled");
@@ -319,7 +324,7 @@ static enum err push_balance(struct rpc_call *call, json_t *row, json_t *list,
 		 evm_address_is_zero(token) ? json_null()
 					    : json_address(token));
 	json_push(list, o);
-	return ERR_OK;
+	return e;
 }
 
 static json_t *token_list(const struct tokens *tokens)
@@ -339,13 +344,13 @@ static json_t *chain_value(struct rpc_call *call, const struct chain_state *c,
 	enum err problem = ERR_OK;
 
 	for (uint32_t i = 0; !only_tokens && i < tokens->count; i++) {
+		const size_t index = json_array_size(list);
 		enum err e =
 			push_balance(call, o, list, c->id, &tokens->list[i]);
 
-		if (!e && i >= tokens->known)
-			json_put(
-				json_array_get(list, json_array_size(list) - 1),
-				"unverified", json_true());
+		if (index < json_array_size(list) && i >= tokens->known)
+			json_put(json_array_get(list, index), "unverified",
+				 json_true());
 		if (!problem && !(tokens->is_guess[i] && e == ERR_CHAIN_ANSWER))
 			problem = e;
 	}

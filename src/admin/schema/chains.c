@@ -281,6 +281,9 @@ static const struct rpc_param TREASURY_PARAMS[] = {
 	{"tokens", RPC_BOOL, false,
 	 "List each chain's known tokens instead of its balances, without "
 	 "waiting for an RPC endpoint (default: false)"},
+	{"fresh", RPC_BOOL, false,
+	 "Read the balances again, even if they are cached. If the call budget "
+	 "prevents that, `problem` is budget (default: false)"},
 	PARAMS_END};
 
 static const struct rpc_field TREASURY_GET_RESULT[] = {

@@ -6,6 +6,7 @@
 #include "admin/methods/gap_values.h"
 #include "admin/methods/later_names.h"
 #include "admin/methods/state_methods.h"
+#include "base/clock.h"
 #include "base/json_bounds.h"
 #include "base/limits.h"
 
@@ -547,7 +548,8 @@ static enum err check_size(struct rpc_call *call, const char *text, size_t size)
 
 void rpc_line(struct admin_conn *c, const char *text, size_t size)
 {
-	struct rpc_call call = {.server = c->server, .conn = c};
+	struct rpc_call call = {
+		.server = c->server, .conn = c, .arrived_ms = clock_mono_ms()};
 	enum rpc_method_id method = RPC_METHOD_COUNT;
 	json_t *line, *no_params;
 	rpc_handler *extra = NULL;

@@ -93,7 +93,7 @@ struct pending {
 	struct admin_conn *conn; /* NULL: free */
 	struct rpc_id id;
 	struct hash tx;
-	uint64_t deadline_ms;
+	uint64_t arrived_ms, deadline_ms;
 	uint32_t generation;
 	uint32_t prev, next; /* of its connection, or the free list */
 	bool submitted;	     /* a transaction; else another call that waits */
@@ -195,6 +195,8 @@ struct rpc_call {
 	const struct rpc_method *method;
 	const json_t *params; /* an object of checked kinds */
 	struct rpc_id id;
+	/* Monotonic; a repetition keeps the time of the request. */
+	uint64_t arrived_ms;
 	json_t *result;	  /* set by the handler; stolen */
 	bool later;	  /* the answer comes from elsewhere */
 	bool fetching;	  /* it failed for now, and is made again */

@@ -254,6 +254,7 @@ enum err call_later(struct rpc_call *call, uint32_t timeout_ms,
 	p = &call->server->pending[slot];
 	p->id = call->id;
 	p->submitted = false;
+	p->arrived_ms = call->arrived_ms;
 	p->deadline_ms = clock_mono_ms() + timeout_ms;
 	*ticket = (uint64_t)p->generation << 32 | slot;
 	call->later = true;
@@ -293,6 +294,7 @@ bool call_repeat(struct rpc_call *call, enum rpc_method_id method,
 		return true;
 	call->conn = waiting->conn;
 	call->id = waiting->id;
+	call->arrived_ms = waiting->arrived_ms;
 	call->method = rpc_method(method);
 	call->work = work_timer_start();
 	call->is_repeated = true;

@@ -110,7 +110,7 @@ static void ask(struct shared_read *q, const void *subject)
 }
 
 enum err balance_get(struct bridge_chain *c, json_t **result,
-		     const struct evm_address *token)
+		     const struct evm_address *token, uint64_t since_ms)
 {
 	bool is_coin = evm_address_is_zero(token);
 	const struct evm_address *safe = &c->contract_check.safe;
@@ -124,6 +124,7 @@ enum err balance_get(struct bridge_chain *c, json_t **result,
 	struct shared_read_request request = {.kind = INQUIRY_BALANCE,
 					      .calls = is_coin ? coin_calls
 							       : ANSWERS,
+					      .since_ms = since_ms,
 					      .begin = ask,
 					      .subject = &held};
 	const struct evm_address key[] = {*token, held.who};

@@ -6,13 +6,15 @@
 #include "base/error.h"
 
 #include <jansson.h>
+#include <stdint.h>
 
 struct bridge_chain;
 struct evm_address;
 
 /* As shared_read_get. */
 enum err balance_get(struct bridge_chain *c, json_t **result,
-		     const struct evm_address *token) MUST_USE;
+		     const struct evm_address *token,
+		     uint64_t since_ms) MUST_USE;
 
 /* The results of a token's symbol() and decimals(); JSON null if unusable. */
 json_t *balance_symbol(const json_t *answer);

@@ -85,24 +85,29 @@ enum err shared_read_get(struct bridge_chain *c, json_t **result,
 {
 	struct shared_read *q =
 		find_place(&c->inquiries[request->kind], &request->key);
+	const bool is_new = !q || !is_for(q, &request->key);
 
 	*result = NULL;
-	if (!q || !is_for(q, &request->key)) {
+	if (is_new || (!q->asking && q->ended_ms < request->since_ms)) {
 		if (!q || !spend(c, request, ADVANCE_NEW_MS))
 			return err_set(
 				text, ERR_RATE_LIMITED,
 				"public requests have used up their share of "
 				"the RPC calls to %s; try again later",
 				c->name);
-		json_decref(q->result);
-		*q = (struct shared_read){.client = c, .key = request->key};
+		if (is_new) {
+			json_decref(q->result);
+			*q = (struct shared_read){.client = c,
+						  .key = request->key};
+		}
 		begin(q, request);
 	} else if (!q->asking && !is_fresh(q, lifetime_ms(q, request)) &&
 		   spend(c, request, ADVANCE_AGAIN_MS)) {
 		begin(q, request);
 	}
 	/* Keep serving a recent result while it is being refreshed. */
-	if (q->asking && !is_fresh(q, 2 * FRESH_MS))
+	if (q->asking &&
+	    (q->ended_ms < request->since_ms || !is_fresh(q, 2 * FRESH_MS)))
 		return ERR_BUSY;
 	/* Omit the endpoint's error message, because it may identify the
 	 * endpoint. */

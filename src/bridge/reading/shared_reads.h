@@ -41,6 +41,8 @@ struct shared_read_request {
 	/* For data that does not change: the minimum time until a response,
 	 * even an unusable response, is requested again. */
 	uint64_t keep_ms;
+	/* A result from before this monotonic time counts as absent. */
+	uint64_t since_ms;
 	/* Start the read. It must end with shared_read_end(), but not before
 	 * `begin` returns. */
 	void (*begin)(struct shared_read *q, const void *subject);

@@ -8,9 +8,6 @@
 #include <strings.h>
 
 #define CAUSE "the network cannot reach the contracts of a closed chain"
-/* A node that has used up its RPC allowance returns a balance of any age. Other
- * balances are at most two minutes old. */
-#define BALANCE_AGE_MAX_MS 180000U
 
 static const json_t *find_chain(const json_t *rows, uint64_t chain)
 {
@@ -42,26 +39,11 @@ static struct loss loss_of_balance(const json_t *balance, const json_t *status)
 	return loss;
 }
 
-static bool has_outdated(struct cli *cli, const json_t *balances)
-{
-	json_t *status = rules_lookup(
-		cli, cli->remote ? "network.get" : "node.status", NULL);
-	const uint64_t now_ms = cli_network_ms(status);
-	bool found = !status;
-
-	for (size_t i = 0; i < json_array_size(balances); i++)
-		found |= json_get_number(json_array_get(balances, i),
-					 "read_ms") +
-				 BALANCE_AGE_MAX_MS <
-			 now_ms;
-	json_decref(status);
-	return found;
-}
-
 static void add_treasury(struct losses *losses, struct cli *cli,
 			 const json_t *status, const char *remedy)
 {
-	json_t *treasury = rules_lookup(cli, "treasury.get", NULL);
+	json_t *treasury = rules_lookup(cli, "treasury.get",
+					json_pack("{sb}", "fresh", true));
 	const json_t *row = find_chain(json_object_get(treasury, "chains"),
 				       json_get_number(status, "chain"));
 	const json_t *balances = json_object_get(row, "balances");
@@ -73,8 +55,7 @@ static void add_treasury(struct losses *losses, struct cli *cli,
 				   loss_of_balance(json_array_get(balances, i),
 						   status),
 				   CAUSE, remedy);
-		if (!treasury || json_get_text(row, "problem")[0] ||
-		    has_outdated(cli, balances))
+		if (!treasury || json_get_text(row, "problem")[0])
 			add_unreadable(losses);
 	}
 	json_decref(treasury);

@@ -54,9 +54,9 @@ enum err backend_simulate_shared(void *ctx, struct json_t **out, uint64_t chain,
 }
 
 enum err backend_balance(void *ctx, struct json_t **out, uint64_t chain,
-			 const struct evm_address *token)
+			 const struct evm_address *token, uint64_t since_ms)
 {
-	return mainchain_balance(bridge_of(ctx), out, chain, token);
+	return mainchain_balance(bridge_of(ctx), out, chain, token, since_ms);
 }
 
 enum err backend_account(void *ctx, struct json_t **out, uint64_t chain,

@@ -14,8 +14,6 @@ import { field, input, tick } from "../parts/form.js";
 /** @import { Action, Chain, ChainStatus } from "../lib/answers.js" */
 /** @import { Loss } from "../lib/recipients.js" */
 
-const BALANCE_AGE_MAX_MS = 180000;
-
 /** @param {string} chain @returns {Loss} */
 const unreadable = (chain) => ({ chain, token: null, amount: null, cause: "loss.unknown" });
 
@@ -25,8 +23,7 @@ function leftInTreasury({ chain, safe }, funds) {
 	if (safe || row?.safe) return [];
 	/** @type {Loss[]} */
 	const losses = (row?.balances ?? []).map(({ token, amount }) => ({ chain, token, amount: BigInt(amount), cause: "loss.treasury" }));
-	const isOutdated = row?.balances.some(({ read_ms }) => Number(read_ms) + BALANCE_AGE_MAX_MS < session.client.now());
-	return !funds || row?.problem || isOutdated ? [...losses, unreadable(chain)] : losses;
+	return !funds || row?.problem ? [...losses, unreadable(chain)] : losses;
 }
 
 /** @param {ChainStatus} status @returns {Loss[]} */
@@ -53,7 +50,7 @@ async function totalsOf(actions) {
 	const closings = actions.filter(({ kind }) => kind === "close-chain");
 	if (!burnt.length && !closings.length) return [];
 	const chains = await ask("chain.status").catch(() => null);
-	const funds = (await ask("treasury.get").catch(() => null))?.chains ?? null;
+	const funds = (await ask("treasury.get", { fresh: true }).catch(() => null))?.chains ?? null;
 	const losses = [...burnt, ...closings.flatMap((each) => strandedBy(each, chains, funds))].filter(({ amount }) => amount !== 0n);
 	/** @param {Loss} loss */
 	const keyOf = ({ chain, token, amount }) => (amount === null ? "unknown" : `${chain} ${token?.toLowerCase()}`);

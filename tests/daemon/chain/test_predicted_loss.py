@@ -7,7 +7,6 @@ import pytest
 
 from lib.app import App
 from lib.chain_network import verified_network, wait_outcome, wait_status
-from lib.clock import Clock
 from lib.context import Context
 from lib.decisions import FRIEND, vote_for
 from lib.evm import COIN
@@ -69,15 +68,19 @@ def test_unreachable_chain_can_be_closed(context: Context) -> None:
     wait_outcome(net, number)
 
 
-def test_outdated_balance_is_unknown(context: Context) -> None:
-    clock = Clock(context).for_all_processes()
+def test_close_chain_sees_funds_that_have_just_arrived(context: Context) -> None:
     _, node, chain = verified_network(context)
+    chain.rpc("anvil_setBalance", chain.treasury, hex(COIN))
     close = (*SUBMIT, "--action", f"close-chain {chain.id} stake-to={FRIEND}", "--dry-run")
     accepted = limits(refusal(node, *close))
     node.cli(*close, *accepted, expect=0)
-    # The cache follows the monotonic clock, so the node keeps returning the same balances.
-    clock.set(200)
-    assert limits(refusal(node, *close, *accepted))[1] == "unknown"
+    chain.rpc("anvil_setBalance", chain.treasury, hex(900 * COIN))
+    assert limits(refusal(node, *close, *accepted))[1] == "900coins"
+
+    # Each request spends the allowance for public reads, until only old balances are left.
+    rows = (node.rpc("treasury.get", fresh=True)["chains"][0] for _ in range(1000))
+    assert next(row["problem"] for row in rows if row["problem"]) == "budget"
+    assert set(limits(refusal(node, *close, *accepted))[1].split(",")) == {"900coins", "unknown"}
 
 
 def test_burns_and_excess_backing(context: Context) -> None:
@@ -170,8 +173,9 @@ def test_app_refuses_a_draft_that_strands_funds(context: Context) -> None:
         app.refuses("Submit for a vote", "The proposal would lose funds")
         fields[0].clear()
         fields[0].send_keys("900")
-        app.lie("treasury.get", "answer.chains[0].balances[0].read_ms = '1'")
+        chain.rpc("anvil_setBalance", chain.treasury, hex(901 * COIN))
         app.refuses("Submit for a vote", "The proposal would lose funds")
+        chain.rpc("anvil_setBalance", chain.treasury, hex(900 * COIN))
         app.press("Submit for a vote")
         net.wait_state(draft, "voting")
 

@@ -458,8 +458,9 @@ static json_t *decode_call(const struct evm_address *target, struct bytes data,
 }
 
 static enum err get_balance(void *ctx, json_t **out, uint64_t chain,
-			    const struct evm_address *token)
+			    const struct evm_address *token, uint64_t since_ms)
 {
+	(void)since_ms;
 	(void)ctx;
 	(void)chain;
 	(void)token;
