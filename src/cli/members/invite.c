@@ -179,7 +179,6 @@ static enum err check_update(const struct inviting *v, struct err_text *text)
 			       "people or addresses");
 	if (v->review_path && access(v->review_path, F_OK) == 0)
 		return check_creatable(v->review_path, text);
-	site_check_url(v->cli, &v->genesis);
 	return invitations_check_columns(&v->file, v->list, text);
 }
 
@@ -201,6 +200,8 @@ static int update_file(struct inviting *v)
 	struct err_text text = {""};
 	int failed = fail(v, check_update(v, &text), &text);
 
+	if (!failed)
+		failed = site_check_url(v->cli, &v->genesis);
 	if (failed || v->cli->dry_run)
 		return failed;
 	v->cli->finalized = true; /* The next step depends on the withdrawal. */
@@ -531,7 +532,7 @@ static int cmd_MEMBERS_INVITE(struct cli *cli)
 	if (!failed)
 		failed = check_registrar(cli);
 	if (!failed && !v.is_resumed)
-		site_check_url(cli, &v.genesis);
+		failed = site_check_url(cli, &v.genesis);
 	if (!failed && v.list)
 		failed = compare_list(&v);
 	if (!failed)

@@ -128,7 +128,7 @@ static int cmd_MEMBERS_LINK(struct cli *cli)
 	if (!failed)
 		failed = register_network(cli, &genesis);
 	if (!failed)
-		site_check_url(cli, &genesis);
+		failed = site_check_url(cli, &genesis);
 	for (int i = 0; !failed && i < cli->word_count; i++)
 		failed = id_whole_account(cli, cli->words[i], &keys[i]);
 	if (!failed)

@@ -116,7 +116,7 @@ static int request_key(struct cli *cli)
 		failed = cli_call(cli, "member.get",
 				  id_params_account(&r.account), &member);
 	if (!failed)
-		site_check_url(cli, &r.genesis);
+		failed = site_check_url(cli, &r.genesis);
 	if (!failed)
 		failed = emit_request(cli, url, &r, member);
 	json_decref(member);

@@ -9,36 +9,31 @@
 #define WAIT_MS	       5000U
 #define ROSTER_WAIT_MS 15000U
 
-/* Returns false, with the cause in error->message, unless `t` serves the
- * network. */
-static bool serves(struct transport *t, const struct hash *genesis,
-		   struct admin_error *error)
+/* Get the genesis hash of the network that `t` serves. Returns false, with the
+ * cause in error->message, if it serves none. */
+static bool find_network(struct hash *served, struct transport *t,
+			 struct admin_error *error)
 {
-	json_t *params = json_object();
-	json_t *network = NULL;
-	struct hash served;
+	json_auto_t *params = json_object();
+	json_auto_t *network = NULL;
 	const enum err e = transport_call(t, "network.get", params, WAIT_MS,
 					  &network, error);
 	const struct transport_site *site =
 		e == ERR_NO_ACCESS ? transport_private_site(t) : NULL;
-	const bool is_same =
-		site ? hash_equal(&site->site.genesis, genesis)
-		     : !e &&
-				json_get_hash(json_object_get(network,
-							      "genesis_hash"),
-					      &served) &&
-				hash_equal(&served, genesis);
 
-	if (!e || site)
+	if (site) {
+		*served = site->site.genesis;
+		return true;
+	}
+	if (!e)
 		snprintf(error->message, sizeof(error->message),
-			 "it serves another network");
+			 "its response names no network");
 	if (e == ERR_HTTP_HOST)
 		snprintf(error->message, sizeof(error->message),
 			 "the node refuses its host name; add the name to "
 			 "http.hosts");
-	json_decref(network);
-	json_decref(params);
-	return is_same;
+	return !e &&
+	       json_get_hash(json_object_get(network, "genesis_hash"), served);
 }
 
 static const char *ca_file_of(const struct cli *cli)
@@ -48,34 +43,44 @@ static const char *ca_file_of(const struct cli *cli)
 	return given ? given : getenv("BCAI_GOV_CA_FILE");
 }
 
-void site_check_url(struct cli *cli, const struct hash *genesis)
+int site_check_url(struct cli *cli, const struct hash *genesis)
 {
 	const char *url = cli_option(cli, "url");
 	struct err_text text = {""};
 	struct admin_error error;
 	struct secret_key *key;
 	struct transport *t;
+	struct hash served;
+	int failed = CLI_EXIT_OK;
 
 	if (!url)
-		return;
+		return CLI_EXIT_OK;
 	if (transport_new(&t, url, ca_file_of(cli), &text)) {
 		cli_note(cli, "warning: --url was not checked: %s", text.text);
-		return;
+		return CLI_EXIT_OK;
 	}
 	/* The refusal of a new key shows that a private site verifies passes
 	 * for this address, and needs no member's key. */
 	key = secret_key_new();
 	transport_use_key(t, key);
-	if (!serves(t, genesis, &error)) {
+	if (!find_network(&served, t, &error)) {
 		prose_fold(error.message);
 		cli_note(cli,
 			 "warning: --url does not lead to this network from "
 			 "here (%s); "
 			 "open it in a browser before you hand out a link",
 			 error.message);
+	} else if (!hash_equal(&served, genesis)) {
+		failed = cli_fail_with(
+			cli, ERR_USAGE,
+			"--url serves another network, so the links would not "
+			"work",
+			"give the address of this network's site, or move the "
+			"site to that address first");
 	}
 	transport_free(&t);
 	secret_key_free(&key);
+	return failed;
 }
 
 json_t *site_read_roster(struct cli *cli, const char *url,

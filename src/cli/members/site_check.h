@@ -4,9 +4,10 @@
 
 #include "cli/core/cli.h"
 
-/* Warn unless --url, if it is given, serves the network `genesis`. This is not
- * an error, because the site may open later or be unreachable from here. */
-void site_check_url(struct cli *cli, const struct hash *genesis);
+/* Refuse a --url that serves another network, whose site would receive the keys
+ * in the links. Only warn if it serves none, because the site may open later or
+ * be unreachable from here. Returns the exit code. */
+int site_check_url(struct cli *cli, const struct hash *genesis);
 
 /* The site's roster (SPEC http 13), which the caller owns. Returns NULL if
  * `url` is empty, or after a note if the site does not return it. */

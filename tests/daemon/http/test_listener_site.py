@@ -156,9 +156,9 @@ def test_refused_host_is_reported(context: Context) -> None:
         return [(row["ok"], "vote.example" in row["text"])
                 for row in node.rpc("node.health")["checks"] if row["name"] == "site"]
 
-    def invite(url: str) -> str:
+    def invite(url: str, code: int = 0) -> str:
         return node.cli("members", "invite", "--as", "ana", "--url", url, "--dry-run",
-                        environment={"no_proxy": "*"}, expect=0).err
+                        environment={"no_proxy": "*"}, expect=code).err
 
     assert site() == []
     assert "warning" not in invite(web.url)
@@ -181,4 +181,7 @@ def test_refused_host_is_reported(context: Context) -> None:
     # libcurl maps names below localhost to the loopback interface, without DNS.
     assert "add the name to http.hosts" in invite(web.url.replace("127.0.0.1", "vote.localhost"))
     other = Listener(context.network(validators=1).nodes[0])
-    assert "it serves another network" in invite(other.url)
+    invite(other.url, code=3)
+    for words in ("link", "ben", "--as", "ana"), ("invite", "--as", "ana"):
+        error = node.cli("members", *words, "--url", other.url, expect=3).data["error"]
+        assert "--url serves another network" in error["message"]
