@@ -711,6 +711,25 @@ static void make_council(struct test_chain *c)
 			 ERR_OK);
 }
 
+/* The command `council act` relies on this, and checks no payments. */
+static void a_council_act_cannot_call_a_chain(void **state)
+{
+	const struct action call = call_on(CHAIN_MAIN);
+	const struct payload p = {.kind = PAYLOAD_COUNCIL_ACT,
+				  .council_act = {.title = text_of("Pause"),
+						  .actions = {&call, 1},
+						  .revert = {&call, 1}}};
+	struct test_chain c;
+
+	(void)state;
+	chain_init_open(&c, NULL);
+	make_council(&c);
+	assert_int_equal(gov_apply(&c.n, BOB, &p, NULL),
+			 ERR_ACTION_NOT_ALLOWED);
+	assert_non_null(strstr(c.n.text.text, "cannot act on an EVM chain"));
+	chain_fini(&c);
+}
+
 static enum err veto(struct test_chain *c, uint32_t number)
 {
 	const struct payload p = {.kind = PAYLOAD_VETO,
@@ -901,6 +920,7 @@ TEST_SUITE(test_mainchain)
 			what_nobody_carried_out_is_cancelled_and_expires),
 		cmocka_unit_test(what_is_stuck_takes_nothing_with_it),
 		cmocka_unit_test(a_deadline_moves_by_a_day_at_most),
+		cmocka_unit_test(a_council_act_cannot_call_a_chain),
 		cmocka_unit_test(
 			a_veto_is_in_time_until_the_batch_is_certified),
 		cmocka_unit_test(what_an_override_brings_back_happens_once),
