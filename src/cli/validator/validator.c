@@ -48,6 +48,20 @@ static enum err find_node_key(const struct cli *cli, struct public_key *out,
 	return e;
 }
 
+/* An owner cannot be corrected. Seven of eight mistyped keys are unusable. */
+static enum err find_owner(struct cli *cli, struct public_key *out,
+			   const char *given, struct err_text *text)
+{
+	const enum err e = cli_find_key(out, cli->keys, given, text);
+
+	if (e || public_key_is_usable(out))
+		return e;
+	return err_set(text, ERR_USAGE,
+		       "%.64s is not a valid public key; copy the owner's key "
+		       "from \"bcai-gov key show\"",
+		       given);
+}
+
 /* ---- Declaration ---- */
 
 static enum err take_declaration(struct cli *cli, char host[ADDRESS_HOST_BYTES],
@@ -59,7 +73,7 @@ static enum err take_declaration(struct cli *cli, char host[ADDRESS_HOST_BYTES],
 	uint16_t port;
 
 	if (owner) {
-		enum err e = cli_find_key(&d->owner, cli->keys, owner, text);
+		enum err e = find_owner(cli, &d->owner, owner, text);
 
 		if (e)
 			return e;
@@ -137,7 +151,8 @@ static const struct cli_option DECLARE_OPTIONS[] = {
 	 "Address at which other nodes reach this node (default: found through "
 	 "peer discovery)"},
 	{"owner", "KEY|PUBKEY", false,
-	 "Key that can replace the node key if it is lost or stolen (default: "
+	 "Key that can replace the node key if it is lost or stolen; it cannot "
+	 "be changed later (default: "
 	 "unchanged)"},
 	OPTION_FUNDS,
 	OPTION_VALID,
@@ -302,10 +317,11 @@ static int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
 	enum err e;
 	int failed = cli_public_key(cli, cli->words[0], &p.replace.old);
 
-	if (!failed && next)
-		failed = cli_public_key(cli, next, &p.replace.owner);
 	if (failed)
 		return failed;
+	e = next ? find_owner(cli, &p.replace.owner, next, &text) : ERR_OK;
+	if (e)
+		return cli_fail_code(cli, e, text.text);
 	if (cli_option(cli, "offline"))
 		return replace_offline(cli, &x);
 	e = find_node_key(cli, &x.fresh, &text);

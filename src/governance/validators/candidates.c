@@ -180,7 +180,8 @@ enum err declare_check(const struct governance *g,
 	if (x && !is_nobody(&x->owner) && !is_nobody(&d->owner) &&
 	    !public_key_equal(&x->owner, &d->owner))
 		return err_set(text, ERR_UNAUTHORISED,
-			       "the node already has a different owner");
+			       "the node already has a different owner, which "
+			       "only a replacement of the node key changes");
 	return ERR_OK;
 }
 

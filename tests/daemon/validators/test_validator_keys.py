@@ -52,6 +52,10 @@ def test_keys_stolen(context):
     wait_checkpoint(thief, new)
     if not lacks_owner(net, thief):
         raise Failure("doctor does not ask a founder for its owner")
+    no_point = "02" + "00" * 30 + "01"
+    refuses(lambda *words, **options: of_node(net, thief, *words, **options), [
+        (["declare", "--owner", no_point], 3, "not a valid public key"),
+        (["replace-key", thief.node_id, "--next-owner", no_point], 3, "not a valid public key")])
     of_node(net, thief, "declare", "--owner", "owner", expect=0)
     if lacks_owner(net, thief):
         raise Failure("doctor asks for an owner although one is set")
