@@ -279,8 +279,9 @@ enum err rpc_OUTCOME_PROOF_handler(struct rpc_call *call)
 	if (e)
 		return e;
 	call->hint = "the proposal must have ended and, with a main chain, a "
-		     "later anchor must be confirmed, which can take "
-		     "anchor.ms; `bcai-gov anchor list` shows the anchors";
+		     "later anchor must be confirmed, which happens a few "
+		     "minutes after the chain has finalised it; "
+		     "`bcai-gov anchor list` shows the anchors";
 	if (!height && governance_main_chain(g))
 		return err_set(
 			&call->text, ERR_NOT_FOUND,

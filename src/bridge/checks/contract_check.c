@@ -576,7 +576,8 @@ static bool fits_state(struct bridge_chain *c)
 	note(c,
 	     err_set(&text, ERR_CHAIN_CONTRACTS,
 		     "the configured contracts differ from those that the "
-		     "network uses; see \"chain status\""),
+		     "network uses; remove the entry from main_chain, and run "
+		     "\"chain adopt\" with the network's gateway"),
 	     &text);
 	return false;
 }

@@ -356,6 +356,8 @@ static int cmd_CHAIN_ADOPT(struct cli *cli)
 			    "address are required");
 	code = e ? cli_fail_code(cli, e, a->text.text)
 		 : members_take(cli, &a->members);
+	if (!code && !cli_option(cli, "config") && !cli_option(cli, "members"))
+		code = own_node_require_keys(cli);
 	if (!code) {
 		e = adopt(a);
 		/* Such contracts have no policy to compare first. */

@@ -154,6 +154,37 @@ int own_node_create_keys(struct cli *cli, struct own_keys *out)
 	return failed;
 }
 
+int own_node_require_keys(struct cli *cli)
+{
+	static const char *const NAMES[] = {CHAIN_KEY_NAME, PAYER_KEY};
+	struct own_node n = {.cli = cli};
+	json_t *result = NULL;
+	const int failed = cli_call(cli, "chain.members", NULL, &result);
+
+	if (failed)
+		return failed;
+
+	const bool is_validator =
+		own_row(&n, json_object_get(result, "members"));
+
+	json_decref(result);
+	for (size_t i = 0; is_validator && i < 2; i++) {
+		struct key_info key;
+
+		if (keystore_info_evm(&key, cli->keys, NAMES[i], &n.text) !=
+		    ERR_KEY_UNKNOWN)
+			continue;
+		err_set(&n.text, ERR_KEY_UNKNOWN,
+			"this validator could not start with a main chain, "
+			"because %.100s/%s.key is missing",
+			cli->keys, NAMES[i]);
+		return cli_fail_with(cli, ERR_KEY_UNKNOWN, n.text.text,
+				     "restore it from a backup; if it never "
+				     "existed, run `bcai-gov chain prepare`");
+	}
+	return CLI_EXIT_OK;
+}
+
 int own_node_prepare(struct cli *cli, bool must_be_alone,
 		     struct members *signers, struct evm_key **payer)
 {

@@ -19,6 +19,9 @@ int own_node_create_keys(struct cli *cli, struct own_keys *out);
  * other validators. */
 int own_node_prepare(struct cli *cli, bool must_be_alone,
 		     struct members *signers, struct evm_key **payer);
+/* Fail if the data directory is a validator's, and lacks an EVM key that the
+ * node needs to start with contracts. Replaces cli->keys, too. */
+int own_node_require_keys(struct cli *cli);
 /* Back up the keys and restart the node. Adds a warning for a step that fails,
  * and returns false unless both succeeded. Does nothing without systemd. */
 bool own_node_restart(const struct cli *cli, json_t *warnings);

@@ -14,7 +14,7 @@ from lib.procedure import Page, row
 
 pytestmark = [pytest.mark.slow, pytest.mark.idle]
 
-USAGE, CHECK_FAILED = 3, 6
+USAGE, NOT_FOUND, CHECK_FAILED = 3, 5, 6
 DEPLOY = "2. Deploy the contracts"
 
 
@@ -65,6 +65,13 @@ def deploy(net: Community, page: Page) -> int:
 
 def adopt(net: Community, page: Page) -> None:
     with page.section("3. Configure the other validators") as step:
+        for name in ("chain.key", "payer.key"):
+            key = pathlib.Path(net.folders[1], "keys", name)
+            aside = key.rename(key.with_suffix(".aside"))
+            expect_in(f"{name} is missing",
+                      step.run(net.operators[1], "chain adopt", code=NOT_FOUND))
+            aside.rename(key)
+        assert "main_chain:" not in pathlib.Path(net.folders[1], "config.yaml").read_text()
         for operator in net.operators[1:]:
             assert "WARNING" not in step.run(operator, "chain adopt")
         net.restart()
