@@ -20,7 +20,8 @@
 #include <unistd.h>
 
 struct sources {
-	struct checked_backup *site, *observer; /* `observer` may be NULL */
+	struct checked_backup *site;   /* --restore */
+	struct checked_backup *ledger; /* --ledger; may be NULL */
 };
 
 /* A file among the secrets of an unlocked backup, or nothing. */
@@ -53,7 +54,7 @@ static enum err open_ledger(struct cli *cli, struct sources *in,
 	const struct backup_known known = {
 		.recipient = key, .passphrase = in->site->access.passphrase};
 	const enum err e = checked_backup_open(
-		&in->observer, cli, cli_option(cli, "ledger"), &known, text);
+		&in->ledger, cli, cli_option(cli, "ledger"), &known, text);
 
 	secret_wipe(&stored, sizeof(stored));
 	secret_key_free(&key);
@@ -92,7 +93,7 @@ static enum err open_sources(struct cli *cli, struct sources *in,
 		e = open_ledger(cli, in, text);
 	if (!e && ledger &&
 	    !hash_equal(&in->site->file->about.genesis,
-			&in->observer->file->about.genesis))
+			&in->ledger->file->about.genesis))
 		return err_set(
 			text, ERR_DATA_OTHER_NETWORK,
 			"--ledger and --restore belong to different networks");
@@ -224,7 +225,7 @@ static enum err keep_network(struct server *s, const struct sources *in,
 			    "nothing%s was restored, because the data "
 			    "directory already has this network",
 			    s->is_restored ? " else" : "");
-	if (in->observer)
+	if (in->ledger)
 		add_finding_warning(
 			s->steps, "restore",
 			"if the first restore lacked --ledger, follow \"Roll "
@@ -321,9 +322,9 @@ static enum err install(struct server *s, const struct sources *in,
 		return err_set(text, ERR_FILE_EXISTS,
 			       "a drill needs a new directory; specify it with "
 			       "--data-dir");
-	if (in->observer &&
-	    in->observer->file->about.height > in->site->file->about.height)
-		order.ledger = in->observer;
+	if (in->ledger &&
+	    in->ledger->file->about.height > in->site->file->about.height)
+		order.ledger = in->ledger;
 	if (!is_drill &&
 	    !cli_confirm(s->cli, "Is the old server permanently stopped, and "
 				 "was it the only validator of its network? A "
@@ -408,6 +409,6 @@ enum err server_restore(struct server *s, struct err_text *text)
 	if (!e)
 		e = store_passphrase(dir, in.site->access.passphrase, text);
 	checked_backup_close(&in.site);
-	checked_backup_close(&in.observer);
+	checked_backup_close(&in.ledger);
 	return e;
 }
