@@ -3,8 +3,12 @@
  * the files are moved aside unless the operator passes --delete. */
 #include "cli/core/cli.h"
 
+#include "admin/json/genesis_json.h"
 #include "cli/core/options.h"
+#include "cli/data/backup_verify.h"
+#include "cli/data/db_check.h"
 #include "cli/data/set_aside.h"
+#include "crypto/keystore.h"
 #include "db/join_stage.h"
 #include "db/snapshot_file.h"
 #include "storage/datadir.h"
@@ -177,6 +181,60 @@ static enum err check_folder(const struct cli *cli, struct err_text *text)
 	return store_check_link(path, text);
 }
 
+/* If the store is damaged, the genesis is the only evidence. */
+static bool is_sole_validator(const struct cli *cli,
+			      const struct public_key *own)
+{
+	struct stopped_node *n = NULL;
+	struct history_summary sum = {0};
+	struct genesis genesis;
+	struct progress progress;
+	struct err_text unused;
+	char path[FILE_PATH_BYTES];
+	enum err e = stopped_node_open(&n, cli->data_dir, &unused);
+
+	progress_begin(&progress, cli, "reading", "blocks", 0);
+	if (!e)
+		e = history_check(
+			&sum,
+			&(struct history_order){.store = n->store,
+						.genesis = &n->genesis,
+						.snapshot = n->snapshot,
+						.depth = HISTORY_STATE},
+			&progress, &unused);
+	backup_progress_end(&progress, progress.shown);
+	stopped_node_close(&n);
+	if (!e || e == ERR_DATA_LOCKED)
+		return !e && public_key_equal(&sum.affected.validator, own);
+	genesis_init(&genesis);
+
+	const bool is_sole = !file_path(path, cli->data_dir, "genesis.json") &&
+			     !genesis_json_read(&genesis, path, &unused) &&
+			     genesis.validator_count == 1 &&
+			     public_key_equal(&genesis.validators[0].key, own);
+
+	genesis_fini(&genesis);
+	return is_sole;
+}
+
+/* No other node has to store the blocks of a network's only validator. */
+static enum err check_deletion(const struct cli *cli, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	struct key_info key;
+
+	if (file_path(path, cli->data_dir, "db") || !store_exists(path) ||
+	    file_path(path, cli->data_dir, "keys") ||
+	    keystore_info(&key, path, "node", NULL) ||
+	    !is_sole_validator(cli, &key.public_key))
+		return ERR_OK;
+	return err_set(
+		text, ERR_USAGE,
+		"this node may have the only copy of the ledger, because "
+		"its data names no other validator; omit --delete, so "
+		"that the data is moved aside");
+}
+
 static enum err confirm(const struct cli *cli, struct err_text *text)
 {
 	const char *effect =
@@ -247,6 +305,8 @@ static int cmd_DB_WIPE(struct cli *cli)
 
 	if (!e && is_config_lost(cli, &text))
 		cli_note(cli, "warning: %s", text.text);
+	if (!e && cli_flag(cli, "delete"))
+		e = check_deletion(cli, &text);
 	if (!e)
 		e = data_lock_take(&lock, cli->data_dir, &text);
 	if (!e)
@@ -278,7 +338,8 @@ static const struct cli_option DB_WIPE_OPTIONS[] = {
 	{"full", NULL, false,
 	 "At the next start, replay all blocks instead of using state sync"},
 	{"delete", NULL, false,
-	 "Delete the data permanently instead of moving it aside. The data of "
+	 "Delete the data permanently instead of moving it aside. Refused on a "
+	 "network's only validator. The data of "
 	 "earlier wipes is listed, but not deleted"},
 	OPTIONS_END};
 

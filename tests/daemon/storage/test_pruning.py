@@ -238,6 +238,18 @@ def files(folder):
             if path.is_file() and path.name != "LOCK"}
 
 
+def test_only_validator_is_never_deleted(context):
+    """`db wipe --delete` keeps the only validator's ledger, even if that is damaged."""
+    node = context.network(validators=1).nodes[0]
+    node.stop()
+    store = pathlib.Path(node.folder, "db")
+    for _ in "intact", "damaged":
+        assert "omit --delete" in db(node, "wipe", "--yes", "--delete", expect=3).data["error"]["message"]
+        assert (store / "CURRENT").exists()
+        (store / "CURRENT").write_text("damaged")
+    assert db(node, "wipe", "--yes").data["kept"] == "before-wipe"
+
+
 @pytest.mark.core
 def test_keep_wipe(context):
     """`db wipe` moves only the database and the state snapshots aside, also through a
