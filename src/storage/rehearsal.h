@@ -9,7 +9,7 @@
 	"this node rehearses a restore: it has a throwaway key, does not "     \
 	"validate, sends no alerts or pings, and contacts no EVM chain"
 #define REHEARSAL_PEERS                                                        \
-	"validators with `strangers: refuse` do not admit the throwaway key; " \
-	"connect the node to an observer with `bcai-gov peer add`"
+	"to catch up, connect it to a node that admits the throwaway key, "    \
+	"such as an observer, with `bcai-gov peer add`"
 
 #endif

@@ -10,6 +10,7 @@
 #include "base/clock.h"
 #include "cli/core/options.h"
 #include "cli/data/backup_state.h"
+#include "cli/data/set_aside.h"
 #include "cli/server/site.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
@@ -33,8 +34,7 @@
 #define OLD_STORE     "db/" UNPACK_OLD_FOLDER
 #define OLD_SNAPSHOTS "snapshots/" UNPACK_OLD_FOLDER
 
-/* None of the live node's addresses, paths or receivers. The peers are in the
- * address book. */
+/* None of the live node's addresses, paths or receivers. */
 static const char REHEARSAL_CONFIG[] =
 	"# Written by \"bcai-gov restore --rehearse\".\n"
 	"node_name: rehearsal\n"
@@ -330,11 +330,8 @@ static char *rehearsal_config(const struct cli *cli, struct bytes original)
 		mem_exhausted();
 	if (original.size > 0)
 		memcpy(yaml, original.data, original.size);
-	if (config_load_text(set, "the backup's configuration", yaml, &why) &&
-	    sentries->count == 0 && strstr(yaml, "sentries"))
-		cli_note(cli,
-			 "warning: set sentries in the rehearsal yourself: %s",
-			 why.text);
+	if (config_load_text(set, "the backup's configuration", yaml, &why))
+		cli_note(cli, "%s", why.text);
 	fputs(REHEARSAL_CONFIG, f);
 	if (config_is_private(config_get(set)))
 		fputs("http.access: members\nstrangers: refuse\n", f);
@@ -390,6 +387,11 @@ static enum err unpack(struct cli *cli, const struct restore_order *order,
 		e = prove_and_fill(cli, order->ledger, &fill, text);
 	if (!e && order->ledger != b)
 		e = unpack_node_files(fill.stage, b->file, text);
+	/* The backup may lack the sentries of a hidden machine, whose address
+	 * a connection to any other peer would reveal. */
+	if (!e && rehearses)
+		e = file_remove_tree(fill.stage, backup_file_name(BACKUP_PEERS),
+				     text);
 	if (!e)
 		e = unpack_settings(fill.stage, config, secrets, text);
 	if (!e)
@@ -493,6 +495,23 @@ static void show_rehearsed(struct cli *cli, const json_t *o)
 	       cli->data_dir, cli->data_dir);
 }
 
+static void show_earlier_restores(const char *dir)
+{
+	json_auto_t *found = json_object();
+	const json_t *row;
+	size_t i;
+
+	set_aside_put(found, dir);
+	json_array_foreach (json_object_get(found, "set_aside"), i, row) {
+		const char *path = json_get_text(row, "path");
+
+		if (strstr(basename(path), UNPACK_OLD_FOLDER "-"))
+			printf("data that an earlier restore replaced is in "
+			       "%s\n",
+			       path);
+	}
+}
+
 static void show_restored(struct cli *cli, const json_t *o)
 {
 	const char *dir = cli->data_dir, *node = json_get_text(o, "node_id");
@@ -541,6 +560,7 @@ static void show_restored(struct cli *cli, const json_t *o)
 		printf("the previous state snapshots are in %s/" OLD_SNAPSHOTS
 		       "; you can delete that subdirectory too\n",
 		       dir);
+	show_earlier_restores(dir);
 	fputs("start the node with: ", stdout);
 	site_print_start(dir);
 }
@@ -558,13 +578,18 @@ static int fail(const struct cli *cli, enum err e, const struct err_text *text)
 		"doc/operations/recovery.md describes how to restore a node");
 }
 
-/* Root's other commands default to the site, so this is a likely mistake. */
-static bool misses_site(const struct cli *cli)
+/* Root's other commands default to the site, until root has a node of its own.
+ * Neither directory is a safe default for a restore. */
+static enum err check_named(const struct cli *cli, struct err_text *text)
 {
-	return geteuid() == 0 && wants(cli, "replace") &&
-	       !wants(cli, "rehearse") && !cli_option(cli, "data-dir") &&
-	       !getenv("BCAI_GOV_DATA_DIR") && !has_node(cli->data_dir) &&
-	       file_is_there(SERVICE_DIR, SITE_URL_FILE);
+	if (geteuid() != 0 || cli_option(cli, "data-dir") ||
+	    getenv("BCAI_GOV_DATA_DIR") || has_node(cli->data_dir) ||
+	    !file_is_there(SERVICE_DIR, SITE_URL_FILE))
+		return ERR_OK;
+	return err_set(text, ERR_USAGE,
+		       "this server has a site; specify --data-dir " SERVICE_DIR
+		       " to replace its ledger, or another directory for a "
+		       "second node or a rehearsal");
 }
 
 static int cmd_RESTORE(struct cli *cli)
@@ -577,11 +602,12 @@ static int cmd_RESTORE(struct cli *cli)
 	json_t *o = NULL;
 	const bool rehearses = wants(cli, "rehearse");
 	const bool had_log = file_is_there(dir, SIGN_LOG);
-	const bool is_beside_site = misses_site(cli);
 	enum err e;
 
 	signal(SIGXFSZ, SIG_IGN);
-	e = check_early(cli, &text);
+	e = check_named(cli, &text);
+	if (!e)
+		e = check_early(cli, &text);
 	if (!e)
 		e = checked_backup_open(&b, cli, cli->words[0], NULL, &text);
 	if (!e)
@@ -591,13 +617,6 @@ static int cmd_RESTORE(struct cli *cli)
 		e = read_key(dir, &node, &text);
 	if (!e && public_key_equal(&node, &b->file->about.node))
 		resume_rotation(cli, b);
-	if (!e && is_beside_site)
-		cli_note(cli,
-			 "warning: the site is unchanged, and root's commands "
-			 "now address a second node in %s; to replace the "
-			 "site's ledger, move that directory away, and repeat "
-			 "this command with --data-dir " SERVICE_DIR,
-			 dir);
 	if (!e) {
 		key_token_note(
 			cli,

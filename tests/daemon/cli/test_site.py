@@ -81,6 +81,15 @@ def test_start_hint_names_the_service(context):
         assert shell(f"{context.build}/bcai-gov", "--data-dir", folder, "restore", backup,
                      "--passphrase-file", site.folder / "backup.pass").endswith(f"start the node with: {hint}\n")
 
+    # Beside a site, root must name the directory.
+    pathlib.Path("/var/lib/bcai-gov/public-url.json").write_text("{}")
+    done = subprocess.run(
+        ["unshare", "--map-root-user", f"{context.build}/bcai-gov", "restore", backup, "--without-keys",
+         "--passphrase-file", site.folder / "backup.pass"], env={"HOME": str(site.home), "PATH": os.environ["PATH"]},
+        stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    assert done.returncode == 3 and "--data-dir /var/lib/bcai-gov" in done.stderr, done
+    assert not (site.home / ".bcai-gov").exists()
+
 
 def test_mail_follows_a_new_host_name(context):
     clock = Clock(context).for_all_processes()

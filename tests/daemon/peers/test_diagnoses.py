@@ -142,8 +142,6 @@ def test_first_observer_of_a_closed_validator(context):
         require(" disconnected" not in first.text(), first.text())
 
         at(net, drill)("restore", backup, "--rehearse")
-        # The saved address book may already list the observer.
-        pathlib.Path(drill, "peers.json").unlink(missing_ok=True)
         with Daemon(context, drill) as rehearsal:
             expect_in("peer add", wait_row(rehearsal, "relay", False))
             rehearsal.rpc("peer.add", address=f"{key}@{place}")

@@ -3,7 +3,7 @@
 import pathlib
 
 from lib.backups import at
-from lib.daemon import Daemon, main_chain
+from lib.daemon import Daemon, main_chain, peer_address
 from lib.network import refuses, wait_until
 from lib.output import plain
 from lib.receivers import Webhook
@@ -12,25 +12,30 @@ PASSPHRASE = {"BCAI_GOV_PASSPHRASE": "a long word"}
 
 
 def test_rehearsal_does_not_disturb_the_live_node(context):
-    """A rehearsal follows the network under another key and contacts no outside service, at
-    every start and whatever its settings are."""
+    """A rehearsal follows the peer that it is given, under another key, and contacts no outside
+    service, at every start and whatever its settings are."""
     net = context.network(validators=2)
     live, outside = net.nodes[0], Webhook()
     backup, folder = f"{context.folder}/backup", pathlib.Path(context.folder, "drill")
     own, drill = at(net, live.folder), at(net, folder)
     net.propose("alice_whale")
+    live.stop()
+    assert pathlib.Path(live.folder, "peers.json").exists()
     own("backup", "create", backup, "--with-keys", environment=PASSPHRASE)
+    live.start()
     drill("restore", backup, "--rehearse", expect=4, environment={"BCAI_GOV_PASSPHRASE": "wrong"})
     assert not (folder / "rehearsal").exists()
     made = drill("restore", backup, "--rehearse", environment=PASSPHRASE).data
     assert made["rehearsal"] and made["keys_opened"] and made["node_id"] != live.node_id
     assert sorted(path.name for path in folder.glob("keys/*")) == ["node.key", "sign.log"]
+    assert not (folder / "peers.json").exists()
     refuses(drill, [(["restore", backup, "--replace", "--without-keys"], 1, "a rehearsal")])
 
     settings = ["role=auto", f"alerts.webhook={outside.url}", f"alerts.ping={outside.url}",
                 "alerts.ping_every=1s", main_chain(outside.url)]
     for _ in range(2):
         with Daemon(context, str(folder), *settings) as node:
+            node.rpc("peer.add", address=peer_address(live))
             number = net.propose("alice_whale")
             wait_until("the rehearsal catches up", 60,
                        lambda number=number: node.rpc("proposal.get", proposal=number))

@@ -135,8 +135,8 @@ def test_restore_never_advises_deleting_keys(context):
     restore(folder, 0, f"before you start the node: bcai-gov --data-dir {folder} key "
             "recover-sign-log --replace", "--replace")
     original = {path.name: path.read_bytes() for path in folder.glob("db/before-restore/*")}
-    for _ in range(2):
-        restore(folder, 0, "never keys/ or the sign log", "--replace")
+    restore(folder, 0, "never keys/ or the sign log", "--replace")
+    restore(folder, 0, f"an earlier restore replaced is in {folder}/db/before-restore-2", "--replace")
     assert {f"{folder}/db/before-restore{number}" for number in ("", "-1", "-2")} <= {
         row["path"] for row in at(net, folder)("db", "stats").data["set_aside"]}
     assert original == {path.name: path.read_bytes() for path in folder.glob("db/before-restore-1/*")}
