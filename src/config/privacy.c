@@ -111,15 +111,6 @@ enum err privacy_record(const struct config *config, const char *data_dir,
 					 : ERR_OK;
 }
 
-enum err privacy_record_at_start(const struct config *config,
-				 const struct genesis *genesis,
-				 struct err_text *text)
-{
-	return is_site_genesis(genesis) || genesis->lineage.is_private
-		       ? privacy_record(config, config->data_dir, text)
-		       : ERR_OK;
-}
-
 static bool is_valid_yaml(const char *yaml)
 {
 	struct config_set *set = config_new();

@@ -6,8 +6,6 @@
 #include "base/bytes.h"
 #include "config/config.h"
 
-struct genesis;
-
 /* If `data_dir` has a private site, make members the default of http.access,
  * and refuse the default of strangers. An explicit `http.access: public` keeps
  * the usual defaults. Call this after all settings are loaded. */
@@ -18,11 +16,6 @@ enum err privacy_mark(const char *data_dir, struct err_text *text) MUST_USE;
 /* The same, but only if `config` makes it private. */
 enum err privacy_record(const struct config *config, const char *data_dir,
 			struct err_text *text) MUST_USE;
-/* The same for a starting node, but only if its network was founded as a
- * private site or as the successor of a private network. */
-enum err privacy_record_at_start(const struct config *config,
-				 const struct genesis *genesis,
-				 struct err_text *text) MUST_USE;
 /* Return `yaml` with the private defaults of `data_dir` appended, or NULL if it
  * does not rely on them or cannot be extended. The caller frees the result. */
 char *privacy_make_explicit(struct bytes yaml, const char *data_dir);

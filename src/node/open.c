@@ -820,7 +820,7 @@ static enum err open_modules(struct node *n, void (*on_loaded)(struct node *),
 	struct err_text why = {""};
 	enum err e;
 
-	if (privacy_record_at_start(n->config, n->genesis, &why))
+	if (privacy_record(n->config, n->config->data_dir, &why))
 		log_warn(NODE, "cannot record that the site is private: %s",
 			 why.text);
 	network_time_correct(0);

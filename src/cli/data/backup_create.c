@@ -42,6 +42,7 @@ struct creating {
 	struct bytes files, secrets; /* before and after their encryption */
 	struct backup_cipher cipher;
 	unsigned other_recipients;
+	struct err_text lost_keys; /* why the keys were dropped */
 	struct err_text omitted;   /* files that the secrets lack */
 	struct key_info key;	   /* the data directory's */
 	struct backup_about given; /* only the fields that come from --config */
@@ -75,7 +76,7 @@ static enum err drop_keys(struct creating *c, enum err e,
 	if (cli_flag(c->cli, "with-keys"))
 		return e;
 	if (c->has_keys)
-		cli_note(c->cli, "warning: the backup omits the keys: %s",
+		snprintf(c->lost_keys.text, sizeof(c->lost_keys.text), "%s",
 			 why->text[0] ? why->text : error_info(e)->sentence);
 	c->has_keys = false;
 	backup_secrets_forget(&c->files);
@@ -347,18 +348,6 @@ static enum err add_recipients(void *context, const struct ledger *ledger,
 	return ERR_OK;
 }
 
-static enum err finish_encryption(struct creating *c, struct err_text *text)
-{
-	if (!c->passphrase && c->other_recipients == 0)
-		cli_note(c->cli,
-			 "warning: only this node's key opens the backup, "
-			 "because it has no passphrase, and the network has no "
-			 "registrar or other validator; to survive the loss of "
-			 "this machine, make a backup with --passphrase-file "
-			 "FILE");
-	return backup_output_put_slots(&c->output, text);
-}
-
 static enum err verify(struct creating *c, struct err_text *text)
 {
 	const struct backup_known known = {.output = &c->output,
@@ -433,7 +422,7 @@ static enum err create(struct creating *c, const char *path,
 	if (!e && c->rotated_path[0])
 		e = complete_name(c, text);
 	if (!e && c->is_encrypted)
-		e = finish_encryption(c, text);
+		e = backup_output_put_slots(&c->output, text);
 	if (!e)
 		e = backup_output_publish(&c->output, text);
 	if (!e && c->has_keys)
@@ -481,6 +470,33 @@ static void tell_node(struct cli *cli, bool has_keys, const char *chain_key)
 			 text.text);
 }
 
+/* The file is kept in any case, because it may be needed in an emergency. An
+ * earlier backup with the keys makes up for both defects. */
+static int check_sufficient(const struct creating *c)
+{
+	const bool has_earlier = backup_state_has_keys(c->cli->data_dir);
+
+	if (c->lost_keys.text[0])
+		cli_note(c->cli,
+			 "the backup was written, but omits the keys: %s; "
+			 "correct that, or use --without-keys",
+			 c->lost_keys.text);
+	if (has_earlier && !cli_names_socket_alone(c->cli))
+		return CLI_EXIT_OK;
+	if (c->is_encrypted && c->secrets.size == 0 &&
+	    c->other_recipients == 0) {
+		cli_note(c->cli,
+			 "the backup was written, but only this node's key "
+			 "opens it, because it has no passphrase, and the "
+			 "network has no registrar or other validator; make a "
+			 "backup with --passphrase-file FILE");
+		return CLI_EXIT_CHECK_FAILED;
+	}
+	return c->lost_keys.text[0] && !cli_names_socket_alone(c->cli)
+		       ? CLI_EXIT_CHECK_FAILED
+		       : CLI_EXIT_OK;
+}
+
 int backup_create(struct cli *cli, const char *path, json_t **result,
 		  struct history_end *end, struct admin_error *error)
 {
@@ -516,7 +532,7 @@ int backup_create(struct cli *cli, const char *path, json_t **result,
 	if (c.refusal.code)
 		return cli_fail(cli, error);
 	if (!e)
-		return CLI_EXIT_OK;
+		return check_sufficient(&c);
 	cli_error_set(error, e, text.text);
 	return cli_fail_code(cli, e, text.text);
 }
@@ -534,7 +550,12 @@ static int cmd_BACKUP_CREATE(struct cli *cli)
 			"specify a file name: a backup cannot go to standard "
 			"output, because it is read back for verification");
 	code = backup_create(cli, path, &result, NULL, &error);
-	return code ? code : cli_emit(cli, result, checked_backup_show);
+	if (!result)
+		return code;
+
+	const int shown = cli_emit(cli, result, checked_backup_show);
+
+	return shown ? shown : code;
 }
 
 static const struct cli_option BACKUP_OPTIONS[] = {
@@ -559,7 +580,10 @@ const struct cli_command COMMAND_BACKUP_CREATE = {
 		"the environment, backup.pass in the data directory, or the "
 		"terminal. The backup of a private network is encrypted as a "
 		"whole. The sign log and trustee seeds are never included. The "
-		"file is read back and verified before it gets its name.",
+		"file is read back and verified before it gets its name. "
+		"Until a backup has included the keys, the command writes the "
+		"file but exits with 6 if only the node's key opens it, or if "
+		"it omits the keys despite a passphrase.",
 	.options = BACKUP_OPTIONS,
 	.no_dry_run = true,
 	.is_local = true,

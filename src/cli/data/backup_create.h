@@ -7,9 +7,11 @@
 
 /* Write and verify a backup. The caller owns *result, which is for
  * checked_backup_show(). Returns the exit code; a failure is printed, and
- * stored in `error`. If cli->client is connected, the data directory is never
- * locked. `end` may be NULL. With `end`, the file name in `path` must come from
- * backup_name_begin(). The file gets the complete name, which *result has. */
+ * stored in `error`. A backup that cannot replace a lost machine has a result,
+ * and CLI_EXIT_CHECK_FAILED. If cli->client is connected, the data directory is
+ * never locked. `end` may be NULL. With `end`, the file name in `path` must
+ * come from backup_name_begin(). The file gets the complete name, which *result
+ * has. */
 int backup_create(struct cli *cli, const char *path, json_t **result,
 		  struct history_end *end, struct admin_error *error);
 

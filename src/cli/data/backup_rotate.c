@@ -336,8 +336,10 @@ static int write_backup(struct rotation *r, json_t *content)
 		return cli_fail_code(r->cli, ERR_IO, "path too long");
 	json_put(r->state, "started_ms", json_u64(clock_wall_ms()));
 	backup_state_chain_key(chain_key, r->cli->data_dir, true);
-	code = backup_create(r->cli, path, &result, &end, &error);
-	if (code) {
+	const int created = backup_create(r->cli, path, &result, &end, &error);
+
+	if (!result) {
+		code = created;
 		json_put(r->state, "error", json_cstring(error.message));
 	} else {
 		snprintf(name, sizeof(name), "%s",
@@ -363,7 +365,7 @@ static int write_backup(struct rotation *r, json_t *content)
 	json_put(r->state, "took_ms", json_u64(clock_mono_ms() - began_ms));
 	json_put(r->state, "ended_ms", json_u64(clock_wall_ms()));
 	save_state(r);
-	return code;
+	return code ? code : created;
 }
 
 static void show_skipped(struct cli *cli, const json_t *result)
@@ -448,6 +450,19 @@ static bool stays_in_standby(struct cli *cli)
 	return standby_is_on(cli->data_dir);
 }
 
+/* An account that may not read the configuration leaves the copy to the node's
+ * user. Any other error would stop all copies unnoticed. */
+static bool skip_copy(const struct rotation *r, const char *path,
+		      const struct err_text *why)
+{
+	cli_note(r->cli,
+		 "the backup was not copied, because the setting backup_copy "
+		 "cannot be read: %s",
+		 why->text);
+	return faccessat(AT_FDCWD, path, R_OK, AT_EACCESS) != 0 &&
+	       errno == EACCES;
+}
+
 static bool copy_if_configured(struct rotation *r)
 {
 	const char *path = cli_option(r->cli, "config");
@@ -460,9 +475,7 @@ static bool copy_if_configured(struct rotation *r)
 	    access(usual, F_OK) == 0)
 		path = usual;
 	if (path && config_load_file(set, path, &text))
-		cli_note(r->cli,
-			 "warning: cannot read the setting backup_copy: %s",
-			 text.text);
+		is_good = skip_copy(r, path, &text);
 	else if (stays_in_standby(r->cli) && config_get(set)->backup_copy[0])
 		cli_note(r->cli, STANDBY_NOTE "; see bcai-gov doctor");
 	else if (config_get(set)->backup_copy[0] &&

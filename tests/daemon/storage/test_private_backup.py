@@ -202,6 +202,19 @@ def test_running_settings_make_a_backup_private(context: Context) -> None:
     assert not site("backup", "create", site.home / "stopped").data["encrypted"]
 
 
+def test_a_flag_keeps_stopped_and_restored_nodes_private(context: Context) -> None:
+    """Neither the backup nor the restored node depends on the daemon's command line."""
+    site, new = Site(context), Site(context, "new")
+    site("init", "--chain-id", "flagged", "--preset", "tokens", *FIRST_ACCOUNT)
+    (site.folder / "config.yaml").write_text("")
+    with site.running("http.access=members"):
+        pass
+    backup, passphrase = site.home / "stopped", secret(site, "passphrase", "of the backup")
+    assert site("backup", "create", backup, "--without-keys", *passphrase).data["encrypted"]
+    new("restore", backup, *passphrase)
+    assert "http.access: members" in (new.folder / "config.yaml").read_text()
+
+
 def test_doctor_counts_only_a_backup_with_keys(context: Context) -> None:
     """A job without a passphrase saves the ledger, but leaves the warning."""
     site = found(context, "localhost")
@@ -215,7 +228,8 @@ def test_doctor_counts_only_a_backup_with_keys(context: Context) -> None:
         assert "no recorded backup includes it" in findings()
         (site.folder / "backup.pass").write_text("readable by others")
         (site.folder / "backup.pass").chmod(0o644)
-        assert "omits the keys" in site("backup", "rotate", site.backups).err
+        assert "omits the keys" in site("backup", "rotate", site.backups, expect=CHECK_FAILED).err
+        assert site("backup", "create", site.home / "kept", expect=CHECK_FAILED).data["height"]
         (site.folder / "backup.pass").chmod(0o600)
         assert not site("backup", "create", site.home / "ledger", "--without-keys").data["has_keys"]
         assert "no recorded backup includes it" in findings()
@@ -259,7 +273,8 @@ def test_doctor_fails_if_only_the_node_opens_its_backup(context: Context) -> Non
         site("backup", "create", site.home / "public")
         assert not site.failures("backup")
         site.configure("http.access: members")
-        assert "only this node's key" in site("backup", "create", site.home / "private").err
+        assert "only this node's key" in site("backup", "create", site.home / "private", expect=CHECK_FAILED).err
+        site("backup", "verify", site.home / "private")
         assert "run backup create FILE --with-keys" in site.failures("backup")
         site("backup", "create", full, "--with-keys", *passphrase)
         assert not site.failures("backup")
@@ -271,6 +286,16 @@ def test_doctor_fails_if_only_the_node_opens_its_backup(context: Context) -> Non
     refuses(new, [(("restore", str(full), "--replace", *secret(site, "typo", "guess")), NO_SECRET, "--without-keys")])
     restored = new("restore", newer, "--replace").data
     assert restored["node_id"] == restored["made_by"]
+
+
+def test_rotation_fails_without_its_copy(context: Context) -> None:
+    """A mistake in the configuration does not stop the copies unnoticed."""
+    site = found(context, "localhost")
+    site.configure('backup_copy: cp "$1" ..')
+    with site.running():
+        site.configure("unknown_setting: 1")
+        assert "was not copied" in site("backup", "rotate", site.backups, expect=1).err
+    assert len(list(site.backups.iterdir())) == 1
 
 
 def test_package_creates_a_first_passphrase(context: Context) -> None:
