@@ -5,10 +5,10 @@
 #include "backup/name.h"
 #include "base/clock.h"
 #include "base/clock_sync.h"
-#include "base/owner.h"
 #include "cli/core/health_row.h"
 #include "cli/data/backup_copy.h"
 #include "cli/data/backup_create.h"
+#include "cli/data/backup_prune.h"
 #include "cli/data/backup_state.h"
 #include "cli/data/backup_verify.h"
 #include "cli/server/public_url.h"
@@ -18,213 +18,15 @@
 #include "cli/setup/setup.h"
 #include "storage/signlog.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #define KEEP_DEFAULT 14
 #define KEEP_MAX     3660
-#define DAY_BYTES    (BACKUP_ID_DIGITS + sizeof("-2000-01-01") - 1)
-#define NAME_BYTES   BACKUP_NAME_BYTES
-#define MARK_SUFFIX  ".before-restore"
-#define MARK_BYTES   (NAME_BYTES + sizeof(MARK_SUFFIX))
-
-/* A new network never deletes the backups of its predecessor. */
-static bool is_sibling(const char *name, const char *fresh)
-{
-	return backup_has_rotated_name(name) &&
-	       strncmp(name, fresh, BACKUP_ID_DIGITS) == 0;
-}
-
-struct rotation {
-	struct cli *cli;
-	char *dir; /* Owned; absolute. */
-	int lock;  /* on `dir`, because two timers use it */
-	uint64_t keep;
-	bool if_changed;
-	struct hash genesis;
-	json_t *state; /* backup_state.h */
-};
-
-static uint64_t written_ms(const char *dir, const char *name)
-{
-	char path[FILE_PATH_BYTES];
-	struct stat st;
-
-	return file_path(path, dir, name) || stat(path, &st) != 0
-		       ? 0
-		       : (uint64_t)st.st_mtim.tv_sec * 1000 +
-				 (uint64_t)st.st_mtim.tv_nsec / 1000000;
-}
-
-/* Another account's backup may have keys, and that account rotates it. */
-static bool is_readable(const char *dir, const char *name)
-{
-	char path[FILE_PATH_BYTES];
-
-	return !file_path(path, dir, name) &&
-	       faccessat(AT_FDCWD, path, R_OK, AT_EACCESS) == 0;
-}
-
-/* An empty file marks the last backup before a restore, so that it survives a
- * second restore on the same day. */
-static void name_mark(char out[MARK_BYTES], const char *name)
-{
-	snprintf(out, MARK_BYTES, "%.*s" MARK_SUFFIX, NAME_BYTES, name);
-}
-
-static bool is_marked(const char *dir, const char *name)
-{
-	char mark[MARK_BYTES];
-
-	name_mark(mark, name);
-	return file_is_there(dir, mark);
-}
-
-static enum err add_mark(const char *dir, const char *name,
-			 struct err_text *text)
-{
-	char mark[MARK_BYTES], path[FILE_PATH_BYTES];
-
-	name_mark(mark, name);
-
-	const enum err e = file_path(path, dir, mark);
-
-	return e ? e : file_replace(path, "", 0, 0640, text);
-}
-
-static enum err delete_backup(const char *dir, const char *name,
-			      struct err_text *text)
-{
-	char mark[MARK_BYTES], path[FILE_PATH_BYTES];
-
-	name_mark(mark, name);
-	if (file_path(path, dir, name) || owner_unlink(path) != 0 ||
-	    (file_is_there(dir, mark) &&
-	     (file_path(path, dir, mark) || owner_unlink(path) != 0)))
-		return file_fail(text, errno, "delete", name);
-	return ERR_OK;
-}
-
-/* A backup with a future date would pass for the newest until that date. */
-static enum err set_aside(const char *dir, const char *name,
-			  struct err_text *text)
-{
-	char from[FILE_PATH_BYTES], to[FILE_PATH_BYTES], aside[MARK_BYTES];
-
-	snprintf(aside, sizeof(aside), "%.*s.misdated", NAME_BYTES, name);
-	if (file_path(from, dir, name) || file_path(to, dir, aside))
-		return file_fail(text, ENAMETOOLONG, "rename", name);
-
-	const struct owner_ids ids = owner_enter(from);
-	const int failed = rename(from, to);
-
-	owner_leave(ids);
-	return failed ? file_fail(text, errno, "rename", name) : ERR_OK;
-}
-
-/* While block time is ahead of the clock, either of them may be wrong. Only the
- * backups that are made in that period rotate, because a rollback needs an
- * earlier backup, and a later date may be the true date. */
-static void note_block_time(struct rotation *r, const char *fresh,
-			    uint64_t block_ms)
-{
-	if (block_ms <= clock_wall_ms() + CLOCK_JUMP_MS)
-		json_object_del(r->state, "ahead_since");
-	else if (!json_object_get(r->state, "ahead_since"))
-		json_put(r->state, "ahead_since", json_cstring(fresh));
-}
-
-static bool rotates(const struct rotation *r, const char *name,
-		    const char *fresh)
-{
-	const char *first = json_get_text(r->state, "ahead_since");
-
-	return is_sibling(name, fresh) && strcmp(name, fresh) != 0 &&
-	       (!first[0] ||
-		(strcmp(name, first) >= 0 && strcmp(name, fresh) < 0));
-}
-
-/* Keep `fresh`, and the last backup of each of the latest other days. Counting
- * days keeps repeated runs from displacing the older backups. A restore begins
- * a new day, because the backup before it may have blocks that the ledger now
- * lacks. The last backup with keys is never deleted, because a backup without
- * keys cannot restore the validator. */
-static enum err prune(const struct rotation *r, const char *fresh,
-		      struct err_text *text)
-{
-	const uint64_t restored_ms =
-		written_ms(r->cli->data_dir, "genesis.json");
-	char day[NAME_BYTES] = "";
-	struct dirent **list;
-	bool was_earlier = false, keys_seen = backup_has_keys(r->dir, fresh);
-	uint64_t days = 1;
-	enum err e = ERR_OK;
-	int count = scandir(r->dir, &list, NULL, alphasort);
-
-	if (count < 0)
-		return file_fail(text, errno, "list", r->dir);
-	while (count-- > 0) {
-		const char *name = list[count]->d_name;
-		const bool is_rotated = !e && rotates(r, name, fresh);
-
-		if (is_rotated && strncmp(name, fresh, DAY_BYTES) > 0) {
-			e = set_aside(r->dir, name, text);
-		} else if (is_rotated) {
-			const bool is_earlier =
-				restored_ms <= written_ms(r->dir, fresh) &&
-				written_ms(r->dir, name) < restored_ms;
-			const bool is_last =
-				is_marked(r->dir, name) ||
-				(strncmp(name, day, DAY_BYTES) != 0 &&
-				 strncmp(name, fresh, DAY_BYTES) != 0);
-			const bool is_kept =
-				days < r->keep &&
-				(is_last || (is_earlier && !was_earlier));
-			const bool has_last_keys =
-				!keys_seen && backup_has_keys(r->dir, name);
-
-			days += is_kept;
-			keys_seen |= has_last_keys;
-			if (!is_kept && has_last_keys)
-				json_put(r->state, "spared",
-					 json_cstring(name));
-			else if (!is_kept &&
-				 (keys_seen || is_readable(r->dir, name)))
-				e = delete_backup(r->dir, name, text);
-			else if (is_kept && !is_last)
-				e = add_mark(r->dir, name, text);
-			memcpy(day, name, DAY_BYTES);
-			was_earlier |= is_earlier;
-		}
-		free(list[count]);
-	}
-	free((void *)list);
-	return e;
-}
-
-static uint64_t count_backups(const struct rotation *r)
-{
-	const char *spared = json_get_text(r->state, "spared");
-	DIR *d = opendir(r->dir);
-	char name[NAME_BYTES];
-	uint64_t count = 0;
-
-	if (!d)
-		return 0;
-	backup_name_begin(name, &r->genesis, clock_wall_ms());
-	for (struct dirent *f = readdir(d); f; f = readdir(d))
-		count += is_sibling(f->d_name, name) &&
-			 strcmp(f->d_name, spared) != 0 &&
-			 is_readable(r->dir, f->d_name);
-	closedir(d);
-	return count;
-}
 
 /* A run with --if-changed must not shorten the retention of the daily job. If
  * that is unknown for this directory, the number of files stays as it is. */
@@ -235,7 +37,7 @@ static void choose_retention(struct rotation *r)
 	r->keep = json_get_number(r->state, "keep");
 	if (r->keep > 0)
 		return;
-	r->keep = count_backups(r);
+	r->keep = backup_count(r);
 	if (r->keep < KEEP_DEFAULT)
 		r->keep = KEEP_DEFAULT;
 }
@@ -323,7 +125,7 @@ static void note_keys(struct rotation *r, bool with_keys)
 static int write_backup(struct rotation *r, json_t *content)
 {
 	const uint64_t began_ms = clock_mono_ms();
-	char name[NAME_BYTES], path[FILE_PATH_BYTES];
+	char name[BACKUP_NAME_BYTES], path[FILE_PATH_BYTES];
 	struct err_text text = {""};
 	char chain_key[EVM_ADDRESS_TEXT_BYTES];
 	struct admin_error error;
@@ -347,7 +149,7 @@ static int write_backup(struct rotation *r, json_t *content)
 		const bool with_keys = json_get_flag(result, "has_keys");
 
 		json_object_del(r->state, "error");
-		note_block_time(r, name, end.time_ms);
+		backup_note_block_time(r, name, end.time_ms);
 		json_put(r->state, "written", backup_state_end(&end));
 		json_put(r->state, "chain_key",
 			 json_cstring(with_keys ? chain_key : ""));
@@ -357,7 +159,7 @@ static int write_backup(struct rotation *r, json_t *content)
 		code = cli_emit(r->cli, result, checked_backup_show);
 		note_keys(r, with_keys);
 	}
-	if (code == CLI_EXIT_OK && prune(r, name, &text)) {
+	if (code == CLI_EXIT_OK && backup_prune(r, name, &text)) {
 		cli_note(r->cli, "the backup was written, but: %s", text.text);
 		json_put(r->state, "error", json_cstring(text.text));
 		code = CLI_EXIT_REFUSED;
@@ -410,7 +212,7 @@ static bool copy(struct rotation *r, const struct config *config)
 	    strcmp(file, json_get_text(r->state, "copied")) == 0)
 		return true;
 	e = backup_copy_run(r->cli, config, r->state,
-			    written_ms(r->cli->data_dir, "genesis.json"),
+			    backup_written_ms(r->cli->data_dir, "genesis.json"),
 			    &text);
 	if (e) {
 		cli_note(r->cli, "backup_copy failed: %s", text.text);
