@@ -53,6 +53,9 @@ def main(gov: str, home: pathlib.Path) -> None:
         measure(gov, "load", "--dir", home / "net", "--validators", 1, "--rate", 1000, "--seconds", 4)
     finally:
         measure(gov, "testnet", "down", "--dir", home / "net")
+    # Without a backup of the keys, a private backup without a passphrase exits with 6.
+    measure("env", "BCAI_GOV_PASSPHRASE=of the benchmark", gov, "--data-dir", home / "net/node0",
+            "backup", "create", home / "keys.backup")
     for megabytes in (0, 200):
         with (home / "net/node0/anchors.log").open("wb") as log:
             log.truncate(megabytes * 1_000_000)

@@ -35,6 +35,7 @@ def test_rehearsal_does_not_disturb_the_live_node(context):
                 "alerts.ping_every=1s", main_chain(outside.url)]
     for _ in range(2):
         with Daemon(context, str(folder), *settings) as node:
+            wait_until("the rehearsal responds", 60, lambda: node.rpc("node.status"))
             node.rpc("peer.add", address=peer_address(live))
             number = net.propose("alice_whale")
             wait_until("the rehearsal catches up", 60,
