@@ -1,5 +1,6 @@
 /* bcai-govd: read the configuration, run the node, turn signals into calls. */
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/container.h"
 #include "base/default_dir.h"
 #include "base/libc.h"
@@ -22,6 +23,7 @@
 #include "node/node.h"
 #include "node/stop_signals.h"
 #include "node/supervisor.h"
+#include "storage/lastword.h"
 
 #include <argp.h>
 #include <errno.h>
@@ -363,7 +365,10 @@ static int run(struct daemon *daemon)
 
 	listeners_await(&daemon->listeners, config);
 	e = machine_claim(config, &text);
-	if (e == ERR_OK)
+	if (e != ERR_OK)
+		last_word_keep(config->data_dir,
+			       &(struct last_word){e, clock_wall_ms(), text});
+	else
 		e = node_new(&node, loop, config, stop_signals_catch, &text);
 	if (e == ERR_OK)
 		e = listeners_attach(&daemon->listeners, node, &text);

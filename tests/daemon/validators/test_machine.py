@@ -33,9 +33,13 @@ def test_another_instance_does_not_sign(context: Context) -> None:
         with Daemon(context, str(folder), codes=(DOUBLE_SIGN,)) as node:
             assert node.process.wait(30) == DOUBLE_SIGN
         assert 'delete the file "machine" in the data directory' in node.text()
+        assert "A node has returned to old data" in node.text()
+        doctor = CommandLine(context.build).cli("--data-dir", str(folder), "doctor")
+        assert "this data comes from another machine" in doctor.out
 
     run("init", "--chain-id", "solo", *FIRST_ACCOUNT)
     starts("i-1")
+    starts("iid-datasource-none")  # The metadata service was unreachable at boot.
     starts("i-1")
     starts("i-2", "role=observer")
     is_refused("i-2")
