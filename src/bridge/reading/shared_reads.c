@@ -37,11 +37,11 @@ static struct shared_read *find_place(struct shared_reads *all,
 	return oldest;
 }
 
-static bool spend(struct bridge_chain *c,
+static bool spend(struct bridge_chain *c, enum shared_read_kind kind,
 		  const struct shared_read_request *request,
 		  uint64_t advance_ms)
 {
-	uint64_t *paid_ms = &c->inquiries[request->kind].paid_ms;
+	uint64_t *paid_ms = &c->inquiries[kind].paid_ms;
 	uint64_t now_ms = clock_mono_ms(), budget = c->config->calls_per_day;
 
 	if (*paid_ms > now_ms + advance_ms)
@@ -89,7 +89,12 @@ enum err shared_read_get(struct bridge_chain *c, json_t **result,
 
 	*result = NULL;
 	if (is_new || (!q->asking && q->ended_ms < request->since_ms)) {
-		if (!q || !spend(c, request, ADVANCE_NEW_MS))
+		/* Anybody can force reads without limit, so they must not use
+		 * the allowance that keeps the cached results current. */
+		const enum shared_read_kind kind =
+			is_new ? request->kind : INQUIRY_ACTIONS;
+
+		if (!q || !spend(c, kind, request, ADVANCE_NEW_MS))
 			return err_set(
 				text, ERR_RATE_LIMITED,
 				"public requests have used up their share of "
@@ -102,7 +107,7 @@ enum err shared_read_get(struct bridge_chain *c, json_t **result,
 		}
 		begin(q, request);
 	} else if (!q->asking && !is_fresh(q, lifetime_ms(q, request)) &&
-		   spend(c, request, ADVANCE_AGAIN_MS)) {
+		   spend(c, request->kind, request, ADVANCE_AGAIN_MS)) {
 		begin(q, request);
 	}
 	/* Keep serving a recent result while it is being refreshed. */

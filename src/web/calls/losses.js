@@ -50,7 +50,7 @@ async function totalsOf(actions) {
 	const closings = actions.filter(({ kind }) => kind === "close-chain");
 	if (!burnt.length && !closings.length) return [];
 	const chains = await ask("chain.status").catch(() => null);
-	const funds = (await ask("treasury.get", { fresh: true }).catch(() => null))?.chains ?? null;
+	const funds = (await ask("treasury.get", { fresh: closings.length > 0 }).catch(() => null))?.chains ?? null;
 	const losses = [...burnt, ...closings.flatMap((each) => strandedBy(each, chains, funds))].filter(({ amount }) => amount !== 0n);
 	/** @param {Loss} loss */
 	const keyOf = ({ chain, token, amount }) => (amount === null ? "unknown" : `${chain} ${token?.toLowerCase()}`);

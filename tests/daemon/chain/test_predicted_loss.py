@@ -6,6 +6,7 @@ import time
 import pytest
 
 from lib.app import App
+from lib.basics import RpcError
 from lib.chain_network import verified_network, wait_outcome, wait_status
 from lib.context import Context
 from lib.decisions import FRIEND, vote_for
@@ -81,6 +82,10 @@ def test_close_chain_sees_funds_that_have_just_arrived(context: Context) -> None
     rows = (node.rpc("treasury.get", fresh=True)["chains"][0] for _ in range(1000))
     assert next(row["problem"] for row in rows if row["problem"]) == "budget"
     assert set(limits(refusal(node, *close, *accepted))[1].split(",")) == {"900coins", "unknown"}
+    # That was the allowance for arbitrary requests, not the allowance that refreshes the balances.
+    with pytest.raises(RpcError, match="^419 "):
+        for i in range(1, 4):
+            node.rpc("chain.account", chain=str(chain.id), address=f"0x{i:040x}")
 
 
 def test_burns_and_excess_backing(context: Context) -> None:
