@@ -49,16 +49,23 @@ enum err backup_check_file_save(const json_t *record, const char *data_dir,
 	return e;
 }
 
+static void dismiss_unknown(json_t *record)
+{
+	/* Known backups are still compared from the height of their check. */
+	if (json_object_size(json_object_get(record, "later")) == 0)
+		json_object_del(record, "height");
+	json_object_del(record, "first_new");
+	json_object_set_new(record, "confirmed_ms",
+			    json_integer((json_int_t)clock_wall_ms()));
+}
+
 void backup_check_file_confirm(json_t *record)
 {
 	json_t *later = json_object_get(record, "later");
 
 	json_object_update(json_object_get(record, "dismissed"), later);
 	json_object_clear(later);
-	json_object_del(record, "height");
-	json_object_del(record, "first_new");
-	json_object_set_new(record, "confirmed_ms",
-			    json_integer((json_int_t)clock_wall_ms()));
+	dismiss_unknown(record);
 }
 
 enum err backup_check_file_confirm_stopped(const char *data_dir,
@@ -66,6 +73,6 @@ enum err backup_check_file_confirm_stopped(const char *data_dir,
 {
 	json_auto_t *record = backup_check_file_load(data_dir);
 
-	backup_check_file_confirm(record);
+	dismiss_unknown(record);
 	return backup_check_file_save(record, data_dir, text);
 }

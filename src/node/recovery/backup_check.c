@@ -132,7 +132,8 @@ static void take_list(struct node *n, json_t *list)
 	json_t *size = NULL;
 
 	json_object_foreach (list, file, size) {
-		if (is_evidence(n, file))
+		if (!json_object_get(part(n, "later"), file) &&
+		    is_evidence(n, file))
 			json_put(part(n, is_confirmed(n, file) ? "dismissed"
 							       : "later"),
 				 file, json_true());

@@ -257,9 +257,18 @@ bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 	    !(report.evidence == DOUBT_SIGN_LOG && n->recovery.is_held &&
 	      n->recovery.still_s < RECOVERY_LISTEN_S)) {
 		describe(n, report.evidence, out);
-		diagnosis_append(out, "; see \"bcai-gov validator resume\"");
+		diagnosis_append(
+			out, "; %s \"bcai-gov validator resume\"",
+			report.evidence == DOUBT_LATER_BACKUP
+				? "restore that backup (operations/recovery.md)"
+				  ", or abandon its ballots with"
+				: "see");
 	} else if (n->recovery.backups.waits) {
-		diagnosis_append(out, WAITS_FOR_LIST);
+		diagnosis_append(
+			out, WAITS_FOR_LIST "%s",
+			n->recovery.backups.retry_s > 0
+				? "; the command has failed, see the log"
+				: "");
 		return true;
 	} else if (recovery_holds(n)) {
 		diagnosis_append(
