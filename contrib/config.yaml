@@ -29,7 +29,7 @@
 # Commands that copy each backup, $1, elsewhere, and list the copies; see
 # operations/site.md in the documentation.
 #backup_copy: rclone --config site-files/rclone.conf copy "$1" offsite:club
-#backup_list: rclone --config site-files/rclone.conf lsf offsite:club
+#backup_list: rclone --config site-files/rclone.conf lsf offsite:club || [ $? = 3 ]
 
 # Members of this group may operate the node. If it is not set, they have
 # read-only access.

@@ -6,6 +6,7 @@
 #include "backup/unpack.h"
 #include "base/arena.h"
 #include "cli/data/backup_state.h"
+#include "cli/data/db_check.h"
 #include "cli/data/restore.h"
 #include "cli/server/standby.h"
 #include "cli/setup/data_dir.h"
@@ -13,6 +14,7 @@
 #include "cli/validator/key_recall.h"
 #include "config/config_file.h"
 #include "crypto/key_file.h"
+#include "db/blockstore.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -201,6 +203,81 @@ static enum err recover_from_last_backup(struct server *s,
 
 /* --- The ledger --- */
 
+static struct checked_backup *higher_ledger(const struct sources *in)
+{
+	return in->ledger && in->ledger->file->about.height >
+				       in->site->file->about.height
+		       ? in->ledger
+		       : in->site;
+}
+
+static enum err read_stored_digest(struct hash *out, const char *dir,
+				   uint64_t height, struct err_text *text)
+{
+	struct block_header header;
+	struct stopped_node *n = NULL;
+	enum err e = stopped_node_open(&n, dir, text);
+
+	if (e)
+		return e;
+	e = height < n->base ? ERR_PRUNED
+			     : blockstore_header(n->store, &header, height);
+	if (!e)
+		block_digest(out, &n->hash, &header);
+	stopped_node_close(&n);
+	return e;
+}
+
+/* The digest of a block of the running or stopped node. Errors: ERR_NOT_FOUND
+ * above its height, ERR_PRUNED. */
+static enum err read_digest(struct hash *out, struct cli *cli, uint64_t height,
+			    struct err_text *text)
+{
+	struct admin_error error;
+	json_auto_t *block = NULL;
+	const enum err e =
+		cli_ask(cli, "block.get", cli_params_number("height", height),
+			&block, &error);
+
+	admin_client_close(&cli->client);
+	if (e == ERR_UNREACHABLE)
+		return read_stored_digest(out, cli->data_dir, height, text);
+	if (e)
+		return err_set(text, e, "%s", error.message);
+	return json_get_hash(json_object_get(block, "hash"), out)
+		       ? ERR_OK
+		       : ERR_NOT_FOUND;
+}
+
+/* Heights prove nothing, because a site that was restored from an earlier file
+ * makes other blocks. A pruned block cannot be compared. */
+static enum err check_has_blocks(struct cli *cli, struct checked_backup *b,
+				 struct err_text *text)
+{
+	const uint64_t height = b->file->about.height;
+	struct hash digest;
+	enum err e;
+
+	if (height == 0)
+		return ERR_OK;
+	e = checked_backup_prove(b, cli, HISTORY_STATE, text);
+	if (e)
+		return e;
+	e = read_digest(&digest, cli, height, text);
+	if (e == ERR_PRUNED ||
+	    (!e && hash_equal(&digest, &b->history.end.digest)))
+		return ERR_OK;
+	if (e && e != ERR_NOT_FOUND)
+		return e;
+	return err_set(text, ERR_CHECK_FAILED,
+		       "the data directory lacks the backup's block %" PRIu64
+		       "; to replace its ledger, stop the node, and run "
+		       "`restore FILE --replace --without-keys` and `key "
+		       "recover-sign-log --replace`; see \"Repeat a restore\" "
+		       "in operations/site.md",
+		       height);
+}
+
 static enum err keep_network(struct server *s, const struct sources *in,
 			     struct err_text *text)
 {
@@ -220,17 +297,14 @@ static enum err keep_network(struct server *s, const struct sources *in,
 			"%.100s has this network, but no database; see \"Roll "
 			"back the network\" in operations/recovery.md",
 			s->cli->data_dir);
+	e = check_has_blocks(s->cli, higher_ledger(in), text);
+	if (e)
+		return e;
 	e = recover_settings(s, in->site, text);
 	add_finding_warning(s->steps, "restore",
 			    "nothing%s was restored, because the data "
 			    "directory already has this network",
 			    s->is_restored ? " else" : "");
-	if (in->ledger)
-		add_finding_warning(
-			s->steps, "restore",
-			"if the first restore lacked --ledger, follow \"Roll "
-			"back the network\" in operations/recovery.md with "
-			"that file; this loses everything since the restore");
 	return e;
 }
 
@@ -314,7 +388,7 @@ static enum err install(struct server *s, const struct sources *in,
 {
 	const bool is_drill = wants_drill(s, in->site);
 	bool lacks_logo = false;
-	struct restore_order order = {in->site, in->site, &lacks_logo};
+	struct restore_order order = {in->site, higher_ledger(in), &lacks_logo};
 	char log[FILE_PATH_BYTES];
 	enum err e;
 
@@ -322,9 +396,6 @@ static enum err install(struct server *s, const struct sources *in,
 		return err_set(text, ERR_FILE_EXISTS,
 			       "a drill needs a new directory; specify it with "
 			       "--data-dir");
-	if (in->ledger &&
-	    in->ledger->file->about.height > in->site->file->about.height)
-		order.ledger = in->ledger;
 	if (!is_drill &&
 	    !cli_confirm(s->cli, "Is the old server permanently stopped, and "
 				 "was it the only validator of its network? A "

@@ -196,6 +196,8 @@ def test_backup_copy(context):
     (site.folder / "site-files").mkdir()
     (site.folder / "site-files/rclone.conf").write_text(
         f"[offsite]\ntype = alias\nremote = {site.home}/remote\n")
+    with site.running() as node:
+        assert "backup_list" not in node.text()
     site.tick()
     copy, = (site.home / "remote/club").iterdir()
     assert copy.read_bytes() == pathlib.Path(done.data["file"]).read_bytes()
@@ -449,7 +451,7 @@ def test_restore_with_an_observer(context):
     assert "from the observer's backup" in steps[0]["text"]
     assert steps[1]["text"] == "#1 gets a full period again: Roof"
     steps = new(*words).data["steps"]
-    assert "nothing was restored" in steps[0]["text"] and "Roll back" in steps[1]["text"]
+    assert "nothing was restored" in steps[0]["text"]
     assert (new.folder / "backup.pass").read_text() == \
         (site.folder / "backup.pass").read_text().strip()
     assert f"site.logo: {new.folder}/site-files/site.logo" in \

@@ -3,8 +3,12 @@
 import pathlib
 import shutil
 
+import pytest
+
 from lib.basics import wait_until
 from lib.context import Context
+from lib.daemon import Daemon
+from lib.one_server import DOMAIN
 from lib.site_directory import Site, found
 
 
@@ -65,3 +69,67 @@ def test_a_deliberate_restore_dismisses_later_backups(context: Context) -> None:
     for choice in ("for", "abstain"):
         with site.running():
             site.act("vote", 1, choice)
+
+
+def await_signing_row(node: Daemon, text: str) -> None:
+    """Wait until the row `signing` of the node's health contains the text."""
+    wait_until(f"the row signing has {text}", 60, lambda: any(
+        row["name"] == "signing" and text in row["text"] for row in node.rpc("node.health")["checks"]))
+
+
+def replace_ledger(site: Site, backup: pathlib.Path) -> None:
+    """The manual's steps on a stopped site."""
+    site("restore", backup, "--replace", "--without-keys")
+    site("key", "recover-sign-log", "--replace", "--yes")
+
+
+@pytest.mark.parametrize("is_damaged", [False, True])
+def test_the_wrong_file_does_not_end_the_wait(context: Context, is_damaged: bool) -> None:
+    """The newest copy has the outdated ledger. Only the named file or a confirmation helps."""
+    site, _, later = lose_a_ballot(context)
+    with site.started() as node:
+        await_signing_row(node, f"{later.name}; restore that backup")
+        outdated = back_up(site)
+    replace_ledger(site, outdated)
+    with site.started() as node:
+        await_signing_row(node, later.name)
+        assert later.name in site("validator", "resume", expect=3).err
+        if is_damaged:
+            assert site("validator", "resume", "--yes").data["evidence"] == "later-backup"
+            wait_until("the gap is recorded", 60, lambda: site("tally", 1).data.get("restored_ms"))
+    if not is_damaged:
+        replace_ledger(site, later)
+    with site.running():
+        assert len(site("vote", "list", 1).data) == (0 if is_damaged else 1)
+        site.act("vote", 1, "for")
+
+
+def test_setup_refuses_a_backup_whose_blocks_the_site_lacks(context: Context) -> None:
+    """The same file resumes. A later file fails, also once the site has passed its height."""
+    site, earlier, later = lose_a_ballot(context)
+    new = Site(context, "new")
+    words = "setup", DOMAIN, "--yes", "--passphrase-file", site.folder / "backup.pass", "--restore"
+
+    def check() -> None:
+        # A running site fails a later step, because no proxy serves its URL.
+        assert "nothing was restored" in new(*words, earlier, expect=None).data["steps"][0]["text"]
+        message = new(*words, later, expect=6).data["error"]["message"]
+        assert "restore FILE --replace" in message and message.endswith("operations/site.md")
+
+    new(*words, earlier)
+    check()
+    with new.running():
+        while int(new.act("vote", 1, "for").data["height"]) <= int(later.name.split("-")[-2]):
+            pass
+        check()
+    check()
+    replace_ledger(new, later)
+    new(*words, later)
+
+
+def test_health_reports_a_failed_listing(context: Context) -> None:
+    """The row explains why the node waits."""
+    site = found(context)
+    site.configure("backup_list: exit 1")
+    with site.started() as node:
+        await_signing_row(node, "the command has failed")
