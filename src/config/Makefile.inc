@@ -8,7 +8,6 @@ libconfig_a_SOURCES = \
 	src/config/config_outline.c src/config/config_outline.h \
 	src/config/config_peers.c src/config/config_peers.h \
 	src/config/listen_check.c src/config/listen_check.h \
-	src/config/machine.c src/config/machine.h \
 	src/config/path_check.c src/config/path_check.h \
 	src/config/preflight.c src/config/preflight.h \
 	src/config/privacy.c src/config/privacy.h \

@@ -1,6 +1,5 @@
 /* bcai-govd: read the configuration, run the node, turn signals into calls. */
 #include "base/arena.h"
-#include "base/clock.h"
 #include "base/container.h"
 #include "base/default_dir.h"
 #include "base/libc.h"
@@ -10,7 +9,6 @@
 #include "config/alert_check.h"
 #include "config/config.h"
 #include "config/listen_check.h"
-#include "config/machine.h"
 #include "config/path_check.h"
 #include "config/config_peers.h"
 #include "config/preflight.h"
@@ -23,7 +21,6 @@
 #include "node/node.h"
 #include "node/stop_signals.h"
 #include "node/supervisor.h"
-#include "storage/lastword.h"
 
 #include <argp.h>
 #include <errno.h>
@@ -364,12 +361,7 @@ static int run(struct daemon *daemon)
 	enum err e;
 
 	listeners_await(&daemon->listeners, config);
-	e = machine_claim(config, &text);
-	if (e != ERR_OK)
-		last_word_keep(config->data_dir,
-			       &(struct last_word){e, clock_wall_ms(), text});
-	else
-		e = node_new(&node, loop, config, stop_signals_catch, &text);
+	e = node_new(&node, loop, config, stop_signals_catch, &text);
 	if (e == ERR_OK)
 		e = listeners_attach(&daemon->listeners, node, &text);
 	if (e != ERR_OK) {

@@ -39,7 +39,6 @@ bool protected_is_node_entry(const char *name)
 					    "backed-up",
 					    "backed-up-keys",
 					    "clock-synchronised",
-					    "machine",
 					    "backup-check.json",
 					    "backup-state.json",
 					    "backup.pass",

@@ -161,8 +161,6 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	 "key, if any"},
 	{"clock-synchronised", "Mark that this machine has had a synchronised "
 			       "clock, for clock_jumps: auto"},
-	{"machine",
-	 "Instance ID of the cloud machine on which the node may sign"},
 	{"backup.pass",
 	 "Passphrase of the backups, unless a command is given another"},
 	{"backup.pass.not-copied",
@@ -288,9 +286,8 @@ static const struct doc_setting PEERS[] = {
 	 "Response of a validator to a clock that would move block time "
 	 "forward by more than 10 minutes, and is not synchronised. warn "
 	 "accepts the time. wait stops voting until the clock is corrected, "
-	 "synchronised or confirmed. auto waits on a machine that reports "
-	 "synchronisation, and elsewhere if the jump exceeds 7 days and the "
-	 "validator alone has a quorum",
+	 "synchronised or confirmed. auto waits only on a machine that reports "
+	 "synchronisation",
 	 NULL},
 	{"strangers",
 	 "allow: accept any peer. refuse: accept only validators, their "

@@ -7,7 +7,6 @@
 #include "backup/rotated.h"
 #include "base/files.h"
 #include "cli/setup/data_dir.h"
-#include "config/machine.h"
 #include "consensus/consensus.h"
 #include "storage/datadir.h"
 #include "storage/recovery_file.h"
@@ -98,9 +97,8 @@ static enum err prepare(const struct cli *cli, const char *path,
 		return e;
 	backup_begin_series(dir);
 	consensus_lost_record(record);
-	e = recovery_file_replace_log(
+	return recovery_file_replace_log(
 		dir, identity, (struct bytes){record, sizeof(record)}, text);
-	return e ? e : file_remove_tree(dir, MACHINE_MARK, text);
 }
 
 static enum err lock_node(struct data_lock **lock, const struct cli *cli,
