@@ -26,8 +26,7 @@ enum err backup_check_file_save(const json_t *record, const char *data_dir,
 void backup_check_file_confirm(json_t *record);
 /* The same in the file of a stopped node, except for the backups in `later`.
  * The operator may have restored the wrong file, so the node checks those
- * again.
- */
+ * again. */
 enum err backup_check_file_confirm_stopped(const char *data_dir,
 					   struct err_text *text) MUST_USE;
 

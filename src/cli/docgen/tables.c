@@ -286,8 +286,9 @@ static const struct doc_setting PEERS[] = {
 	 "Response of a validator to a clock that would move block time "
 	 "forward by more than 10 minutes, and is not synchronised. warn "
 	 "accepts the time. wait stops voting until the clock is corrected, "
-	 "synchronised or confirmed. auto waits only on a machine that reports "
-	 "synchronisation",
+	 "synchronised or confirmed. auto waits on a machine that reports "
+	 "synchronisation, and elsewhere if the jump exceeds 7 days and the "
+	 "validator alone has a quorum",
 	 NULL},
 	{"strangers",
 	 "allow: accept any peer. refuse: accept only validators, their "
