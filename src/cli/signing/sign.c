@@ -602,8 +602,8 @@ static int submit(struct cli *cli, struct signer *s,
 
 		arena_reset(arena);
 		e = attempt(cli, s, payload, arena, result, &sent);
-		if (e == ERR_EXPIRED && !sent.is_unknown && renewals++ == 0 &&
-		    outlast_lost_history(cli, s))
+		if (e == ERR_EXPIRED && !sent.is_unknown &&
+		    renewals++ < REPLAY_TRIES && outlast_lost_history(cli, s))
 			continue;
 		if (!e || s->nonce_given)
 			break;

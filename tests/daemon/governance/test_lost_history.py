@@ -13,6 +13,7 @@ from lib.listener import Listener
 from lib.lost_history import await_opening, back_up, open_secret_election, restore
 from lib.mail import Mailer, MailServer
 from lib.remote import Member, wait_proven
+from lib.socket_relay import relayed
 
 pytestmark = [pytest.mark.idle, pytest.mark.timeout(600)]
 
@@ -70,6 +71,28 @@ def test_restore_restarts_a_motion_and_ends_a_secret_election(context: Context) 
     at(net, node.folder)("db", "check")
     node.start()
     assert node.rpc("node.status")["restored_ms"] == tally["restored_ms"]
+
+
+def test_a_transfer_is_signed_again_after_each_of_two_gaps(context: Context) -> None:
+    """Validators that resume at different times can record gaps in consecutive blocks."""
+    net = context.network(validators=1)
+    node = net.nodes[0]
+    now_ms = int(node.status()["now_ms"])
+    gaps = []
+
+    def respond(method, forward):
+        if method == "tx.submit" and len(gaps) < 2:
+            gaps.append(now_ms - 60_000 + 1000 * len(gaps))
+            return {"error": {"code": 405, "message": "the transaction has expired",
+                              "data": {"name": "expired"}}}
+        response = forward()
+        if method == "node.status" and gaps:
+            response["result"]["restored_ms"] = str(gaps[-1])
+        return response
+
+    with relayed(node, respond) as path:
+        net.cli("--socket", path, "stake", "transfer", "bob_dev", "1", "--as", "alice_whale", expect=0)
+    assert len(gaps) == 2
 
 
 def test_planned_move_records_no_gap_but_a_corrupt_seed_is_reported(context: Context) -> None:
