@@ -8,6 +8,9 @@ import socket
 
 from lib.network import Failure, Node, Nodes, wait_until
 
+# The node of an earlier call may not listen yet, so its port would pass the probe.
+ASSIGNED_PORTS = set()
+
 
 def free_ports(count):
     """Free ports below the ephemeral range and below the range of `testnet up`,
@@ -18,6 +21,8 @@ def free_ports(count):
         with contextlib.suppress(OSError), socket.socket() as probe:
             probe.bind(("127.0.0.1", port))
             ports.add(port)
+        ports -= ASSIGNED_PORTS
+    ASSIGNED_PORTS.update(ports)
     return list(ports)
 
 
