@@ -251,9 +251,10 @@ static enum err read_digest(struct hash *out, struct cli *cli, uint64_t height,
 
 /* Heights prove nothing, because a site that was restored from an earlier file
  * makes other blocks. A pruned block cannot be compared. */
-static enum err check_has_blocks(struct cli *cli, struct checked_backup *b,
+static enum err check_has_blocks(struct cli *cli, const struct sources *in,
 				 struct err_text *text)
 {
+	struct checked_backup *b = higher_ledger(in);
 	const uint64_t height = b->file->about.height;
 	struct hash digest;
 	enum err e;
@@ -269,6 +270,14 @@ static enum err check_has_blocks(struct cli *cli, struct checked_backup *b,
 		return ERR_OK;
 	if (e && e != ERR_NOT_FOUND)
 		return e;
+	if (b == in->ledger)
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"the data directory lacks block %" PRIu64
+			" of --ledger; follow \"Roll back the network\" "
+			"in operations/recovery.md with that file, which "
+			"loses everything since the restore",
+			height);
 	return err_set(text, ERR_CHECK_FAILED,
 		       "the data directory lacks the backup's block %" PRIu64
 		       "; to replace its ledger, stop the node, and run "
@@ -297,7 +306,7 @@ static enum err keep_network(struct server *s, const struct sources *in,
 			"%.100s has this network, but no database; see \"Roll "
 			"back the network\" in operations/recovery.md",
 			s->cli->data_dir);
-	e = check_has_blocks(s->cli, higher_ledger(in), text);
+	e = check_has_blocks(s->cli, in, text);
 	if (e)
 		return e;
 	e = recover_settings(s, in->site, text);

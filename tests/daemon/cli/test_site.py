@@ -447,6 +447,10 @@ def test_restore_with_an_observer(context):
                   (("setup", DOMAIN, "--ledger", ledger), USAGE, "needs --restore"),
                   (words, USAGE, "confirm with --yes")])
     assert not new.folder.exists()
+    forgetful = Site(context, "forgetful")
+    forgetful("setup", DOMAIN, "--restore", backup, *secret, "--yes")
+    assert 'of --ledger; follow "Roll back the network"' in \
+        forgetful(*words, "--yes", expect=6).data["error"]["message"]
     steps = new(*words, "--yes").data["steps"]
     assert "from the observer's backup" in steps[0]["text"]
     assert steps[1]["text"] == "#1 gets a full period again: Roof"
