@@ -238,6 +238,14 @@ void recovery_report(void *node, struct recovery_report *out)
 	}
 }
 
+/* A local backup is compared only by height and date. After a deliberate
+ * restore, it may therefore have the ledger that the operator has replaced. */
+static bool should_restore(const struct node *n, enum doubt evidence)
+{
+	return evidence == DOUBT_LATER_BACKUP &&
+	       (n->recovery.backups.later || !n->recovery.was_sole);
+}
+
 bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 {
 	struct recovery_report report = {.evidence = recovery_evidence(n)};
@@ -259,7 +267,7 @@ bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 		describe(n, report.evidence, out);
 		diagnosis_append(
 			out, "; %s \"bcai-gov validator resume\"",
-			report.evidence == DOUBT_LATER_BACKUP
+			should_restore(n, report.evidence)
 				? "restore that backup (operations/recovery.md)"
 				  ", or abandon its ballots with"
 				: "see");

@@ -104,6 +104,22 @@ def test_the_wrong_file_does_not_end_the_wait(context: Context, is_damaged: bool
         site.act("vote", 1, "for")
 
 
+def test_health_does_not_advise_restoring_a_replaced_ledger(context: Context) -> None:
+    """A local backup of the replaced ledger is higher. An absent peer keeps the row visible."""
+    site = found(context)
+    rotate = "backup", "rotate", site.backups, "--passphrase-file", site.folder / "backup.pass"
+    with site.running():
+        site.act("proposal", "submit", "--title", "Roof")
+        wanted = shutil.copy(site(*rotate).data["file"], site.home)
+        site.act("members", "name", "Ana")
+        site(*rotate)
+    replace_ledger(site, wanted)
+    site.configure(f"bootstrap: [{site('key', 'new', 'absent').data['public_key']}@127.0.0.1:1]")
+    with site.started() as node:
+        await_signing_row(node, "older than its backup")
+        assert "restore that backup" not in str(node.rpc("node.health"))
+
+
 def test_setup_refuses_a_backup_whose_blocks_the_site_lacks(context: Context) -> None:
     """The same file resumes. A later file fails, also once the site has passed its height."""
     site, earlier, later = lose_a_ballot(context)
