@@ -25,6 +25,7 @@ struct recovery_report {
 	enum recovery_risk risk; /* of a confirmation */
 	const char *obstacle;	 /* to a confirmation, or NULL */
 	bool is_pending;	 /* the report can change within seconds */
+	bool should_restore; /* the later backup, instead of a confirmation */
 	uint32_t silent_count;
 	struct {
 		struct public_key key;

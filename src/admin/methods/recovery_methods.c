@@ -34,10 +34,11 @@ enum err rpc_VALIDATOR_RECOVERY_handler(struct rpc_call *call)
 			silent, json_pack("{s:o,s:o}", "node_id",
 					  json_key(&r.silent[i].key), "label",
 					  json_cstring(r.silent[i].label)));
-	call->result = json_pack("{s:s,s:s,s:o,s:s,s:b,s:s*}", "evidence",
+	call->result = json_pack("{s:s,s:s,s:o,s:s,s:b,s:s*,s:b}", "evidence",
 				 EVIDENCE[r.evidence], "text", r.text, "silent",
 				 silent, "risk", RISKS[r.risk], "pending",
-				 r.is_pending, "obstacle", r.obstacle);
+				 r.is_pending, "obstacle", r.obstacle,
+				 "should_restore", r.should_restore);
 	return ERR_OK;
 }
 

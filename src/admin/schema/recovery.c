@@ -14,6 +14,8 @@ static const struct rpc_field RECOVERY_RESULT[] = {
 	 "Whether the result can still change without the operator"},
 	{"obstacle", "string or absent", UNIT_NONE,
 	 "Reason why a confirmation would be refused"},
+	{"should_restore", "boolean", UNIT_NONE,
+	 "Whether to restore the later backup instead of confirming"},
 	FIELDS_END};
 
 RPC_METHOD(VALIDATOR_RECOVERY, "validator.recovery", RPC_READ, RPC_PRIVATE,

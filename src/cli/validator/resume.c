@@ -62,7 +62,7 @@ static void print_report(FILE *out, const json_t *o)
 	for (size_t i = 0; i < json_array_size(silent); i++)
 		fprintf(out, "silent    %s\n",
 			json_get_text(json_array_get(silent, i), "label"));
-	if (has(o, "evidence", "later-backup"))
+	if (json_get_flag(o, "should_restore"))
 		fprintf(out, "instead   %s\n", RESTORE_INSTEAD);
 	if (!has(o, "risk", "none"))
 		fprintf(out, "risk      %s\n",
@@ -168,10 +168,10 @@ static int cmd_VALIDATOR_RESUME(struct cli *cli)
 	if (failed)
 		return failed;
 	if (is_stopped)
-		report = json_pack("{s:s,s:o,s:[],s:s,s:b}", "evidence",
-				   "later-set", "text",
-				   json_cstring(last.text.text), "silent",
-				   "risk", "rollback", "pending", 0);
+		report = json_pack(
+			"{s:s,s:o,s:[],s:s,s:b,s:b}", "evidence", "later-set",
+			"text", json_cstring(last.text.text), "silent", "risk",
+			"rollback", "pending", 0, "should_restore", 0);
 
 	const bool asks = !cli->dry_run && !has(report, "evidence", "none");
 

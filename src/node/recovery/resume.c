@@ -184,6 +184,14 @@ static bool is_replaying(const struct node *n)
 		       clock_span_ms(r->opened_ms, clock_mono_ms());
 }
 
+/* A local backup is compared only by height and date. After a deliberate
+ * restore, it may therefore have the ledger that the operator has replaced. */
+static bool should_restore(const struct node *n, enum doubt evidence)
+{
+	return evidence == DOUBT_LATER_BACKUP &&
+	       (n->recovery.backups.later || !n->recovery.was_sole);
+}
+
 void recovery_report(void *node, struct recovery_report *out)
 {
 	const struct node *n = node;
@@ -196,7 +204,11 @@ void recovery_report(void *node, struct recovery_report *out)
 		is_alone || evidence == DOUBT_LATER_SET ? r->still_s : r->up_s;
 	uint64_t branch = 0;
 
-	*out = (struct recovery_report){.evidence = evidence, .risk = d.risk};
+	*out = (struct recovery_report){
+		.evidence = evidence,
+		.risk = d.risk,
+		.should_restore = should_restore(n, evidence),
+	};
 	if (evidence == DOUBT_NONE && history_conflict(n) > 0)
 		diagnosis_append(out->text,
 				 "the validators have another block %" PRIu64
@@ -236,14 +248,6 @@ void recovery_report(void *node, struct recovery_report *out)
 		out->is_pending = true;
 		out->obstacle = "the node is already resuming";
 	}
-}
-
-/* A local backup is compared only by height and date. After a deliberate
- * restore, it may therefore have the ledger that the operator has replaced. */
-static bool should_restore(const struct node *n, enum doubt evidence)
-{
-	return evidence == DOUBT_LATER_BACKUP &&
-	       (n->recovery.backups.later || !n->recovery.was_sole);
 }
 
 bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])

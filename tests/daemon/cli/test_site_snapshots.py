@@ -12,10 +12,15 @@ from lib.one_server import DOMAIN
 from lib.site_directory import Site, found
 
 
+def rotate(site: Site) -> pathlib.Path:
+    """Make a backup, and return the local file."""
+    done = site("backup", "rotate", site.backups, "--passphrase-file", site.folder / "backup.pass")
+    return pathlib.Path(done.data["file"])
+
+
 def back_up(site: Site) -> pathlib.Path:
     """Make a backup, and return its copy."""
-    done = site("backup", "rotate", site.backups, "--passphrase-file", site.folder / "backup.pass")
-    return pathlib.Path(site.home, "remote", pathlib.Path(done.data["file"]).name)
+    return pathlib.Path(site.home, "remote", rotate(site).name)
 
 
 def lose_a_ballot(context: Context) -> tuple[Site, pathlib.Path, pathlib.Path]:
@@ -104,20 +109,21 @@ def test_the_wrong_file_does_not_end_the_wait(context: Context, is_damaged: bool
         site.act("vote", 1, "for")
 
 
-def test_health_does_not_advise_restoring_a_replaced_ledger(context: Context) -> None:
+def test_nothing_advises_restoring_a_replaced_ledger(context: Context) -> None:
     """A local backup of the replaced ledger is higher. An absent peer keeps the row visible."""
     site = found(context)
-    rotate = "backup", "rotate", site.backups, "--passphrase-file", site.folder / "backup.pass"
     with site.running():
         site.act("proposal", "submit", "--title", "Roof")
-        wanted = shutil.copy(site(*rotate).data["file"], site.home)
+        wanted = shutil.copy(rotate(site), site.home)
         site.act("members", "name", "Ana")
-        site(*rotate)
+        rotate(site)
     replace_ledger(site, wanted)
     site.configure(f"bootstrap: [{site('key', 'new', 'absent').data['public_key']}@127.0.0.1:1]")
     with site.started() as node:
         await_signing_row(node, "older than its backup")
         assert "restore that backup" not in str(node.rpc("node.health"))
+        report = site("validator", "resume", expect=None).err
+        assert "older than its backup" in report and "restore that backup" not in report
 
 
 def test_setup_refuses_a_backup_whose_blocks_the_site_lacks(context: Context) -> None:
