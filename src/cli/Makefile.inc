@@ -284,6 +284,7 @@ libcli_a_SOURCES = \
 	src/cli/signing/payment_columns.c src/cli/signing/payment_columns.h \
 	src/cli/signing/losses.c src/cli/signing/losses.h \
 	src/cli/signing/stranded.c src/cli/signing/stranded.h \
+	src/cli/signing/refusals.c src/cli/signing/refusals.h \
 	src/cli/signing/repeats.c src/cli/signing/repeats.h \
 	src/cli/signing/request_journal.c src/cli/signing/request_journal.h \
 	src/cli/signing/resend.c src/cli/signing/resend.h \

@@ -184,6 +184,31 @@ static bool find_rival(struct cli *cli, struct search *s, uint64_t height,
 	return found;
 }
 
+/* The nonce may have been chosen weeks ago, so the search starts at both ends.
+ */
+bool nonce_find_rival(struct cli *cli, struct nonce_rival *out,
+		      const struct hash *genesis,
+		      const struct nonce_choice *used)
+{
+	struct search s = {.choice = used,
+			   .genesis = genesis,
+			   .until_ms = clock_mono_ms() + cli->timeout_ms / 2};
+	bool found;
+
+	arena_init(&s.arena, CODEC_TX_ARENA_BYTES + LIMIT_TX_BYTES);
+	found = find_rival(cli, &s, used->height + 1, 1);
+	if (!found) {
+		const uint64_t latest =
+			peek_number(cli, "block.get", json_object(), "height");
+
+		s.until_ms = clock_mono_ms() + cli->timeout_ms / 2;
+		found = find_rival(cli, &s, latest, -1);
+	}
+	*out = (struct nonce_rival){s.rival.id, s.height, s.result == 0};
+	arena_fini(&s.arena);
+	return found;
+}
+
 bool nonce_is_shared_with_node(const struct payload *p)
 {
 	return p->kind == PAYLOAD_DECLARE || p->kind == PAYLOAD_SPONSOR ||

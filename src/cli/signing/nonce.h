@@ -13,6 +13,13 @@ struct nonce_choice {
 	uint64_t height; /* at which the nonce was unused */
 };
 
+/* The finalised transaction that has used a nonce. */
+struct nonce_rival {
+	struct hash id;
+	uint64_t height;
+	bool has_succeeded;
+};
+
 /* Choose the key's lowest unused nonce, after waiting for a node that is
  * catching up. Reports an error, and returns the exit code. */
 int nonce_choose(struct cli *cli, struct nonce_choice *out,
@@ -27,6 +34,11 @@ int nonce_replace(struct cli *cli, struct nonce_choice *choice,
  * used its nonce if a short search finds it. Returns the exit code. */
 int nonce_fail_used(struct cli *cli, const struct hash *genesis,
 		    struct bytes raw, const struct admin_error *refusal);
+/* Search for that transaction, for at most --timeout. With --node, the
+ * result is proven by a receipt. */
+bool nonce_find_rival(struct cli *cli, struct nonce_rival *out,
+		      const struct hash *genesis,
+		      const struct nonce_choice *used);
 /* Wait until the node has stored its applied blocks. It refuses a nonce as soon
  * as it has applied the block that used it, but returns only stored blocks. */
 void nonce_await_stored(struct cli *cli, uint64_t until_ms);

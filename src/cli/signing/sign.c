@@ -18,6 +18,7 @@
 #include "cli/signing/recipients.h"
 #include "cli/signing/last_registrar.h"
 #include "cli/signing/obstacle.h"
+#include "cli/signing/refusals.h"
 #include "cli/signing/repeats.h"
 #include "cli/signing/request_journal.h"
 #include "cli/signing/requirements.h"
@@ -28,6 +29,7 @@
 #include "cli/signing/validator_change.h"
 #include "crypto/keystore.h"
 #include "governance/actions/descriptor.h"
+#include "governance/governance.h"
 #include "governance/proposals/actions.h"
 #include "proto/codec_tx.h"
 #include "cli/signing/option_trial.h"
@@ -448,6 +450,36 @@ static int dry_run(struct cli *cli, const struct signer *s, struct bytes raw,
 	return cli_emit(cli, o, show_dry);
 }
 
+/* Whether the request would add to an earlier one, and may be refused for that.
+ */
+static bool must_not_repeat(const struct payload *payload)
+{
+	return request_journal_is_open() && !payload_is_emergency(payload);
+}
+
+static int check_refusals(struct cli *cli, const struct signer *s,
+			  const struct payload *payload)
+{
+	return must_not_repeat(payload)
+		       ? refusals_check(cli, &s->genesis, &s->choice)
+		       : CLI_EXIT_OK;
+}
+
+/* If an unverified refusal cannot be recorded, the journal keeps the
+ * transaction. The nonce of a pending key is valid only for ballots. */
+static void settle_refusal(const struct cli *cli, const struct signer *s,
+			   const struct payload *payload,
+			   const struct submission *sent)
+{
+	const bool may_take_effect = cli->remote && must_not_repeat(payload) &&
+				     !sent->has_failed_in_block &&
+				     s->choice.nonce < PENDING_NONCE_MIN;
+
+	if (!may_take_effect ||
+	    !refusals_add(cli, &s->genesis, &s->choice, &sent->id))
+		request_journal_undo();
+}
+
 static enum err attempt(struct cli *cli, const struct signer *s,
 			const struct payload *payload, struct arena *arena,
 			json_t **result, struct submission *sent)
@@ -475,7 +507,10 @@ static enum err attempt(struct cli *cli, const struct signer *s,
 	if (!e)
 		request_journal_succeed();
 	else if (!sent->is_unknown)
-		request_journal_undo();
+		settle_refusal(cli, s, payload, sent);
+	if (!e && (cli->finalized || s->nonce_given))
+		refusals_forget(cli, &s->genesis, secret_key_public(s->key),
+				s->choice.nonce, s->nonce_given);
 	return e;
 }
 
@@ -549,9 +584,11 @@ static int replace_nonce(struct cli *cli, struct signer *s,
 			 const struct payload *payload,
 			 const struct admin_error *refusal)
 {
-	const int failed =
+	int failed =
 		nonce_replace(cli, &s->choice, &s->genesis, payload, refusal);
 
+	if (!failed)
+		failed = check_refusals(cli, s, payload);
 	return failed ? failed : repeats_check(cli, payload);
 }
 
@@ -616,8 +653,8 @@ static int submit(struct cli *cli, struct signer *s,
 				"that transaction may be a newer ballot; "
 				"repeat the command if this choice still "
 				"applies");
-		if (e == ERR_OLDER_BALLOT && !sent.is_unknown &&
-		    ++replays < REPLAY_TRIES &&
+		if (e == ERR_OLDER_BALLOT && payload->kind == PAYLOAD_VOTE &&
+		    !sent.is_unknown && ++replays < REPLAY_TRIES &&
 		    pass_used_nonces(cli, &s->choice))
 			continue;
 		if (is_shared && clock_mono_ms() < until_ms &&
@@ -703,6 +740,8 @@ static int transact(struct cli *cli, const struct payload *payload,
 		secret_key_free(&s.opened);
 		return failed;
 	}
+	if (!failed)
+		failed = check_refusals(cli, &s, payload);
 	if (!failed)
 		failed = repeats_check(cli, payload);
 	if (!failed)

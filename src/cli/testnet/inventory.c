@@ -266,16 +266,37 @@ static enum err remove_unlisted(const struct network *net,
 	return e;
 }
 
+static bool is_journal(const char *entry)
+{
+	return fnmatch("*.journal", entry, 0) == 0;
+}
+
+/* Beside a user's own key, a journal may belong to another network. */
+static enum err remove_lone_journals(const char *dir, struct err_text *text)
+{
+	json_auto_t *entries = list_entries(dir, "keys");
+	const char *entry;
+	json_t *unused;
+
+	json_object_foreach (entries, entry, unused) {
+		if (!is_journal(entry))
+			return ERR_OK;
+	}
+	return remove_entries(dir, "keys", is_journal, text);
+}
+
 static enum err remove_keys(const struct network *net, struct err_text *text)
 {
 	char path[FILE_PATH_BYTES];
 	FILE *list =
 		is_inside(path, net->dir, INVENTORY) ? fopen(path, "re") : NULL;
-	const enum err e = list ? remove_listed(list, net->dir, text)
-				: remove_unlisted(net, text);
+	enum err e = list ? remove_listed(list, net->dir, text)
+			  : remove_unlisted(net, text);
 
 	if (list)
 		fclose(list);
+	if (!e)
+		e = remove_lone_journals(net->dir, text);
 	(void)rmdir(net->keys);
 	return e;
 }
