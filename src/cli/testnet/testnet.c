@@ -438,6 +438,13 @@ static void show_done(struct cli *cli, const json_t *o)
 	printf("%s: %s\n", json_get_text(o, "name"), json_get_text(o, "state"));
 }
 
+static void show_kept(struct cli *cli, const json_t *o)
+{
+	(void)cli;
+	printf("%s: network removed, directory kept\n",
+	       json_get_text(o, "name"));
+}
+
 static json_t *process_state(const char *name, pid_t pid, const char *state)
 {
 	json_t *o = json_object();
@@ -479,7 +486,7 @@ static int cmd_TESTNET_DOWN(struct cli *cli)
 		 json_string(cli_flag(cli, "remove") ? "removed" : "down"));
 	free(net);
 	if (!e)
-		return cli_emit(cli, o, show_done);
+		return cli_emit(cli, o, is_gone ? show_done : show_kept);
 	json_decref(o);
 	return fail(cli, e, &text);
 }

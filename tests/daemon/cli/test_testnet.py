@@ -14,7 +14,7 @@ import pytest
 from lib.assertions import expect
 from lib.evm import find_program
 from lib.network import CommandLine, Failure, wait_until
-from lib.output import drain_terminal
+from lib.output import drain_terminal, printed
 from lib.processes import left_behind
 
 pytestmark = pytest.mark.idle
@@ -92,7 +92,8 @@ def test_testnet_own_files(context):
         own = {"notes", "keys/bob_dev.key", "keys/henry_dao.key", "node0/keys/later.key", *similar}
         subprocess.run(["cp", "-a", net, copy], check=True)
         expect("the copy", testnet("status", copy)[0]["state"], "down")
-        testnet("down", copy, "--remove")
+        assert printed(CommandLine(context.build, keys=str(copy / "keys")), "table", "testnet",
+                       "down", "--dir", str(copy), "--remove").endswith("directory kept\n")
         expect("files left in the copy", files_in(copy), own)
         expect("the original", testnet("status", net)[0]["state"], "running")
         testnet("down", net)  # A running node fails if its data directory is moved.
