@@ -97,6 +97,15 @@ int nonce_choose(struct cli *cli, struct nonce_choice *out,
 	return CLI_EXIT_OK;
 }
 
+void nonce_locate(struct cli *cli, struct nonce_choice *choice,
+		  const struct public_key *key)
+{
+	choice->key = *key;
+	choice->account =
+		peek_number(cli, "voter.get", id_params_account(key), "index");
+	choice->height = peek_number(cli, "block.get", json_object(), "height");
+}
+
 /* --- The rival: the finalised transaction that used the nonce --- */
 
 struct search {
@@ -322,16 +331,11 @@ static int explain_used(struct cli *cli, const struct hash *genesis,
 	/* The node recognises the same bytes, however old their block is. */
 	found = refusal->cause == REFUSAL_FINALIZED && fetch_rival(cli, &s, id);
 	if (!found) {
-		const uint64_t latest =
-			peek_number(cli, "block.get", json_object(), "height");
-
-		used.account =
-			peek_number(cli, "voter.get",
-				    id_params_account(&used.key), "index");
+		nonce_locate(cli, &used, tx_payer(tx));
 		s.until_ms = clock_mono_ms() + (cli->timeout_ms < EXPLAIN_MS
 							? cli->timeout_ms
 							: EXPLAIN_MS);
-		found = find_rival(cli, &s, latest, -1);
+		found = find_rival(cli, &s, used.height, -1);
 	}
 	failed = found ? fail_with_rival(cli, &s, &tx->payload)
 		       : fail_without_rival(cli, &tx->nonce, refusal);

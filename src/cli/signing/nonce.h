@@ -24,6 +24,9 @@ struct nonce_rival {
  * catching up. Reports an error, and returns the exit code. */
 int nonce_choose(struct cli *cli, struct nonce_choice *out,
 		 const struct public_key *key);
+/* Fill in the account and the latest height for a given nonce, unverified. */
+void nonce_locate(struct cli *cli, struct nonce_choice *choice,
+		  const struct public_key *key);
 /* Choose another nonce after the refusal `replay`, if `payload` cannot take
  * effect twice as a result. Otherwise reports the refusal. Returns the exit
  * code. */

@@ -3,10 +3,14 @@
 #include "base/owner.h"
 #include "cli/core/journal_path.h"
 
+#include <fcntl.h>
 #include <inttypes.h>
+#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
 
 /* A record of this length covers every transaction with its nonce. */
 #define LISTED_MAX	 64U
@@ -50,17 +54,11 @@ static json_t *read_record(const char *path)
 	return record;
 }
 
-enum err refusals_add(const struct cli *cli, const struct hash *genesis,
-		      const struct nonce_choice *choice, const struct hash *id)
+static enum err extend_record(const char *path,
+			      const struct nonce_choice *choice,
+			      const struct hash *id)
 {
-	char nonce[sizeof("18446744073709551615")], name[NAME_BYTES];
-	char path[FILE_PATH_BYTES], line[RECORD_BYTES_MAX];
-
-	(void)snprintf(nonce, sizeof(nonce), "%" PRIu64, choice->nonce);
-	name_record(name, genesis, &choice->key, nonce);
-	if (!journal_path_choose(path, cli, name))
-		return ERR_IO;
-
+	char line[RECORD_BYTES_MAX];
 	json_auto_t *record = read_record(path);
 
 	if (!record)
@@ -79,6 +77,33 @@ enum err refusals_add(const struct cli *cli, const struct hash *genesis,
 
 	return size > sizeof(line) ? ERR_TOO_LARGE
 				   : file_replace(path, line, size, 0600, NULL);
+}
+
+/* The directory is locked, because parallel commands of one key can choose the
+ * same nonce, and each replaces the file. */
+enum err refusals_add(const struct cli *cli, const struct hash *genesis,
+		      const struct nonce_choice *choice, const struct hash *id)
+{
+	char nonce[sizeof("18446744073709551615")], name[NAME_BYTES];
+	char path[FILE_PATH_BYTES], dir[FILE_PATH_BYTES];
+
+	(void)snprintf(nonce, sizeof(nonce), "%" PRIu64, choice->nonce);
+	name_record(name, genesis, &choice->key, nonce);
+	if (!journal_path_choose(path, cli, name))
+		return ERR_IO;
+	memcpy(dir, path, sizeof(dir));
+
+	const int lock = open(dirname(dir), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+	if (lock < 0)
+		return ERR_IO;
+
+	const enum err e = flock(lock, LOCK_EX) == 0
+				   ? extend_record(path, choice, id)
+				   : ERR_IO;
+
+	(void)close(lock);
+	return e;
 }
 
 static bool lists(const json_t *record, const char *tx)
@@ -175,23 +200,17 @@ int refusals_check(struct cli *cli, const struct hash *genesis,
 	return failed;
 }
 
-struct nonce_range {
-	uint64_t first, last;
-};
-
 static void forget_record(const char *path, const void *context)
 {
 	const struct nonce_range *range = context;
 
-	if (nonce_in(path) >= range->first && nonce_in(path) <= range->last)
+	if (nonce_in(path) >= range->first && nonce_in(path) < range->end)
 		(void)owner_unlink(path);
 }
 
 void refusals_forget(const struct cli *cli, const struct hash *genesis,
-		     const struct public_key *key, uint64_t nonce,
-		     bool is_confirmed)
+		     const struct public_key *key, struct nonce_range range)
 {
-	const struct nonce_range range = {is_confirmed ? 0 : nonce, nonce};
 	char pattern[NAME_BYTES];
 
 	name_record(pattern, genesis, key, "*");

@@ -10,6 +10,10 @@
 
 #include "cli/signing/nonce.h"
 
+struct nonce_range {
+	uint64_t first, end; /* `end` is excluded */
+};
+
 enum err refusals_add(const struct cli *cli, const struct hash *genesis,
 		      const struct nonce_choice *choice,
 		      const struct hash *id) MUST_USE;
@@ -17,11 +21,8 @@ enum err refusals_add(const struct cli *cli, const struct hash *genesis,
  * effect, or may have. Returns the exit code. */
 int refusals_check(struct cli *cli, const struct hash *genesis,
 		   const struct nonce_choice *next);
-/* Delete the record for the nonce of a later, successful transaction. If the
- * user has given that nonce, which confirms the request, delete the records for
- * lower nonces too. */
+/* Delete the key's records for these nonces. */
 void refusals_forget(const struct cli *cli, const struct hash *genesis,
-		     const struct public_key *key, uint64_t nonce,
-		     bool is_confirmed);
+		     const struct public_key *key, struct nonce_range range);
 
 #endif

@@ -278,6 +278,20 @@ static int resume(struct cli *cli, const struct resend *r, const json_t *entry,
 	return failed;
 }
 
+static bool covers(struct hash *request, const struct cli *cli,
+		   const struct resend *r)
+{
+	return !cli->dry_run && cli_takes(cli, "nonce") &&
+	       identify_request(request, r);
+}
+
+bool resend_covers(const struct cli *cli, const struct resend *r)
+{
+	struct hash request;
+
+	return covers(&request, cli, r);
+}
+
 int resend_earlier(struct cli *cli, const struct resend *r, json_t **result)
 {
 	struct err_text text = {""};
@@ -287,8 +301,7 @@ int resend_earlier(struct cli *cli, const struct resend *r, json_t **result)
 	*result = NULL;
 	/* A command with several transactions is done with the previous one. */
 	request_journal_close(true);
-	if (cli->dry_run || !cli_takes(cli, "nonce") ||
-	    !identify_request(&request, r))
+	if (!covers(&request, cli, r))
 		return CLI_EXIT_OK;
 
 	const enum err e = request_journal_open(&entry, cli, &request, &text);

@@ -17,6 +17,8 @@ struct resend {
 	struct nonce_choice *choice;
 };
 
+/* Whether the request is of such a kind, and is to be sent. */
+bool resend_covers(const struct cli *cli, const struct resend *r);
 /* Lock the request's journal, and resend the transaction of an earlier run
  * whose outcome was not reported. Returns the exit code. With 0, *result is the
  * result of that transaction, or NULL if the caller may sign. */

@@ -53,6 +53,7 @@ struct signer {
 	struct nonce_choice choice;
 	uint64_t valid_until_ms;
 	bool nonce_given;
+	bool tracks_refusals; /* see refusals.h */
 };
 
 int cli_open_key(struct cli *cli, const char *name, struct secret_key **out)
@@ -450,34 +451,42 @@ static int dry_run(struct cli *cli, const struct signer *s, struct bytes raw,
 	return cli_emit(cli, o, show_dry);
 }
 
-/* Whether the request would add to an earlier one, and may be refused for that.
- */
-static bool must_not_repeat(const struct payload *payload)
+static int check_refusals(struct cli *cli, const struct signer *s)
 {
-	return request_journal_is_open() && !payload_is_emergency(payload);
-}
-
-static int check_refusals(struct cli *cli, const struct signer *s,
-			  const struct payload *payload)
-{
-	return must_not_repeat(payload)
+	return s->tracks_refusals && !s->nonce_given
 		       ? refusals_check(cli, &s->genesis, &s->choice)
 		       : CLI_EXIT_OK;
 }
 
 /* If an unverified refusal cannot be recorded, the journal keeps the
- * transaction. The nonce of a pending key is valid only for ballots. */
-static void settle_refusal(const struct cli *cli, const struct signer *s,
-			   const struct payload *payload,
+ * transaction. The nonce of a pending key is valid only for ballots, and the
+ * report of a given nonce that is used already names the possible success. */
+static void settle_refusal(struct cli *cli, const struct signer *s,
 			   const struct submission *sent)
 {
-	const bool may_take_effect = cli->remote && must_not_repeat(payload) &&
-				     !sent->has_failed_in_block &&
-				     s->choice.nonce < PENDING_NONCE_MIN;
+	struct nonce_choice choice = s->choice;
 
-	if (!may_take_effect ||
-	    !refusals_add(cli, &s->genesis, &s->choice, &sent->id))
-		request_journal_undo();
+	if (cli->remote && s->tracks_refusals && !sent->has_failed_in_block &&
+	    choice.nonce < PENDING_NONCE_MIN &&
+	    !(s->nonce_given && sent->error.code == ERR_REPLAY)) {
+		if (s->nonce_given)
+			nonce_locate(cli, &choice, secret_key_public(s->key));
+		if (refusals_add(cli, &s->genesis, &choice, &sent->id))
+			return;
+	}
+	request_journal_undo();
+}
+
+/* A given nonce confirms the request, whatever became of earlier refusals. */
+static void settle_success(const struct cli *cli, const struct signer *s)
+{
+	const uint64_t nonce = s->choice.nonce;
+	const bool is_confirmed = s->tracks_refusals && s->nonce_given;
+
+	request_journal_succeed();
+	refusals_forget(cli, &s->genesis, secret_key_public(s->key),
+			(struct nonce_range){is_confirmed ? 0 : nonce,
+					     nonce + cli->finalized});
 }
 
 static enum err attempt(struct cli *cli, const struct signer *s,
@@ -505,12 +514,9 @@ static enum err attempt(struct cli *cli, const struct signer *s,
 		return e;
 	e = submission_send(cli, sent, result, &s->genesis, raw);
 	if (!e)
-		request_journal_succeed();
+		settle_success(cli, s);
 	else if (!sent->is_unknown)
-		settle_refusal(cli, s, payload, sent);
-	if (!e && (cli->finalized || s->nonce_given))
-		refusals_forget(cli, &s->genesis, secret_key_public(s->key),
-				s->choice.nonce, s->nonce_given);
+		settle_refusal(cli, s, sent);
 	return e;
 }
 
@@ -588,7 +594,7 @@ static int replace_nonce(struct cli *cli, struct signer *s,
 		nonce_replace(cli, &s->choice, &s->genesis, payload, refusal);
 
 	if (!failed)
-		failed = check_refusals(cli, s, payload);
+		failed = check_refusals(cli, s);
 	return failed ? failed : repeats_check(cli, payload);
 }
 
@@ -719,6 +725,8 @@ static int resume(struct cli *cli, struct signer *s,
 		.choice = &s->choice,
 	};
 
+	s->tracks_refusals =
+		resend_covers(cli, &request) && !payload_is_emergency(payload);
 	return resend_earlier(cli, &request, result);
 }
 
@@ -741,7 +749,7 @@ static int transact(struct cli *cli, const struct payload *payload,
 		return failed;
 	}
 	if (!failed)
-		failed = check_refusals(cli, &s, payload);
+		failed = check_refusals(cli, &s);
 	if (!failed)
 		failed = repeats_check(cli, payload);
 	if (!failed)

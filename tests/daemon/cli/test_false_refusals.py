@@ -1,8 +1,10 @@
 """A node behind --node reports a refusal, and submits the transaction nevertheless."""
 
+import concurrent.futures
 import json
 import os
 import pathlib
+import threading
 
 import pytest
 
@@ -56,11 +58,40 @@ def test_a_false_refusal_pays_once(net: Network, refusal) -> None:
 
         member("proposal", "submit", "--as", "alice_whale", "--type", "emergency", "--title", "Stop")
         net.wait_state(1, "voting")
-        member("vote", "1", "for", "--as", "alice_whale")
+        member("vote", "1", "for", "--as", "alice_whale", "--nonce", "2")
         hint = member(*pay(1), expect=1).data["error"]["hint"]
         member(*pay(1), *hint.split()[-2:])
         member(*pay(1))
         assert tokens(net) == start + 42 and not records(net)
+
+
+def test_a_refusal_of_a_given_nonce_is_recorded(net: Network) -> None:
+    """Several hints advise --nonce, and the node chooses the error."""
+    with Liar(net.up["nodes"][0]["http"]) as liar:
+        member = Member(net, liar.url)
+        liar.lies = {"tx.submit": NOT_ENOUGH_STAKE}
+        member(*pay(40), "--nonce", "0", expect=1)
+        liar.lies = {}
+        assert "but succeeded" in member(*pay(40), expect=1).data["error"]["message"]
+
+
+def test_parallel_refusals_are_all_recorded(net: Network) -> None:
+    """The node releases its responses to eight payments with one nonce at the same moment."""
+    together = threading.Barrier(8, timeout=60)
+
+    class Refuser(Liar):
+        def ask(self, method, params):
+            if method != "tx.submit":
+                return super().ask(method, params)
+            together.wait()
+            return NOT_ENOUGH_STAKE(None)
+
+    with Refuser(net.up["nodes"][0]["http"]) as liar, \
+            concurrent.futures.ThreadPoolExecutor(together.parties) as pool:
+        list(pool.map(lambda i: Member(net, liar.url, f"home{i}")(*pay(i + 1), expect=1),
+                      range(together.parties)))
+    (record,) = records(net)
+    assert len(set(json.loads(record.read_text())["txs"])) == together.parties
 
 
 def test_a_withheld_payment_is_submitted_during_the_next(net: Network) -> None:
