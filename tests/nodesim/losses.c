@@ -458,8 +458,12 @@ unsigned losses_return_to_snapshots(enum revelation revelation)
 	open_vote(witness);
 	take_snapshots(validators);
 	cast_ballots(witness);
-	if (oracle.validators.epoch != epoch || oracle.has_next_validators)
+	if (oracle.validators.epoch != epoch || oracle.has_next_validators) {
+		/* The final audit requires that no ballot is pending. */
+		liveness_check_finality();
+		liveness_check_accepted();
 		return 0;
+	}
 	note("snapshots");
 	EACH_NODE (h) {
 		if (backed_up & host_bit(h))

@@ -179,8 +179,9 @@ static void check_voter(struct host *h, uint32_t account)
 
 		REQUIRE(!b || matches(b, json_array_get(rows, count++)),
 			"readback: %s omits or alters vote %u among the "
-			"ballots of account %u",
-			h->name, number, account);
+			"ballots of account %u: %s",
+			h->name, number, account,
+			json_dumps(rows, JSON_COMPACT));
 	}
 	REQUIRE(count == json_array_size(rows),
 		"readback: %s lists too many ballots of account %u", h->name,
