@@ -75,6 +75,10 @@ class System:
         """A file of the container. The name must not contain an absolute link."""
         return self.root / name.lstrip("/")
 
+    def written(self, name: str) -> pathlib.Path:
+        """Only the container's own files in a directory. Parallel tests change the others."""
+        return self.folder / "upper" / name.lstrip("/")
+
     def append(self, name: str, text: str) -> None:
         with self.path(name).open("a", encoding="utf-8") as file:
             file.write(text)

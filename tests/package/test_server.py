@@ -503,7 +503,7 @@ def test_server_safe(context, providers):
             first.run(f"cp $(ls -t {BACKUPS}/*.backup | head -n 1) last; cp {DATA}/backup.pass pass")
 
         with providers.server("second") as second:
-            shutil.copytree(first.path("/root"), second.path("/root"), dirs_exist_ok=True)
+            shutil.copytree(first.written("/root"), second.path("/root"), dirs_exist_ok=True)
             second.run(f"bcai-gov setup {DOMAIN} --restore last --yes --passphrase-file pass")
             assert second.path(f"{DATA}/keys/chain.key").exists()
             wait_until("the chain works", 120, lambda: second.run("bcai-gov chain doctor"), 3)
