@@ -101,6 +101,20 @@ DIRECTED_TEST(loss_of_the_only_validator_and_its_observer_records_a_gap)
 	finish_vote();
 }
 
+/* The first response of the block sync ends before the gap. */
+DIRECTED_TEST(loss_does_not_keep_a_wiped_validator_from_its_early_blocks)
+{
+	start_with_voters(1);
+	while (oracle.height <= WIRE_SYNC_BLOCKS_MAX)
+		liveness_check_finality();
+	losses_restore_sole(hosts, false);
+	EXPECT(has_gap());
+	host_stop(hosts);
+	operator_wipe(hosts, true);
+	host_start(hosts);
+	liveness_check_finality();
+}
+
 static uint64_t lost_view;
 
 /* Every node stops sending once it has the notarization. */

@@ -54,6 +54,10 @@ bool rollback_permits_import(struct node *n, const struct public_key *peer,
 
 	if (!own || last->time_ms >= MIN(own->time_ms, rollback_end_ms(n)))
 		return true;
+	/* Both histories have these blocks, which a wiped node fetches again.
+	 */
+	if (last->time_ms <= n->recovery.saved.gap_from_ms)
+		return true;
 	if (!hash_equal(&s->offered, first))
 		*s = (struct rollback_state){.offered = *first,
 					     .offered_ms = clock_mono_ms(),
