@@ -1,9 +1,11 @@
 #include "tests/nodesim/faults.h"
 
+#include "node/state.h"
 #include "tests/nodesim/bandwidth.h"
 #include "tests/nodesim/crowd.h"
 #include "tests/nodesim/disk.h"
 #include "tests/nodesim/network.h"
+#include "tests/nodesim/oracle.h"
 #include "tests/nodesim/recovery.h"
 #include "tests/nodesim/sign_log.h"
 #include "tests/nodesim/task.h"
@@ -66,11 +68,20 @@ static void restart(struct host *h)
 	host_start(h);
 }
 
+/* An observer passes checkpoints without a vote, which a pruned node cannot
+ * recompute. SPEC ledger 6.2. */
 static void change_role(struct host *h)
 {
+	uint64_t height = h->node ? commit_durable_height(h->node) : 0;
+
 	sim_log("%s becomes an observer by its setting", h->name);
 	h->runs_as_observer = true;
 	restart(h);
+	if (height == 0 || config_get(h->config)->keep_ms == 0 ||
+	    oracle_is_quorum(~host_bit(h)))
+		return;
+	for (; height <= oracle.height; height++)
+		oracle_waive_checkpoint(height);
 }
 
 static void freeze(struct host *h)
