@@ -56,7 +56,9 @@ def hold_elections(network: Network) -> dict[str, str]:
     for index, voter in enumerate(voters):
         sent["ranking"] = elections.vote(node, council, voter, 4, index % 2 + 1, 3)["tx"]
 
-    projects = [{"label": label, "cost": "1", "payee": RECIPIENT} for label in ("Roof", "Pond")]
+    # The command refuses a payment that repeats an earlier one.
+    projects = [{"label": label, "cost": "1", "payee": "0x" + byte * 20}
+                for label, byte in (("Roof", "61"), ("Pond", "62"))]
     budget = elections.create(node, "alice_whale", "equal-shares", projects, budget="1.5")
     network.wait_state(budget, "voting")
     for voter in voters:
