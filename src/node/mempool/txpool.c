@@ -1154,6 +1154,17 @@ void txpool_forget_ways(struct txpool *pool)
 	}
 }
 
+void txpool_forget_batches(struct txpool *pool)
+{
+	struct pooled *p;
+
+	DL_FOREACH (pool->sent, p) {
+		if (p->batch != 0)
+			pool->sealed_count[p->queue]--;
+		p->batch = 0;
+	}
+}
+
 void txpool_take_back(struct txpool *pool, uint64_t now_ms)
 {
 	struct pooled *p, *next;

@@ -435,6 +435,22 @@ static void who_validates_seals_what_it_forwarded(void **state)
 	assert_answer(f, 2, ERR_OK);
 }
 
+static void a_returning_validator_batches_its_transactions_again(void **state)
+{
+	struct fixture *f = *state;
+
+	start(f, 0, 0);
+	submit(f, 1, (struct want){.nonce = 0, .number = 1}, NULL);
+	settle(f);
+	txpool_pop(f->pool, 7, 0);
+	txpool_kept(f->pool, 7);
+	assert_answer(f, 1, ERR_OK);
+	txpool_forget_batches(f->pool);
+	assert_null(txpool_peek(f->pool));
+	txpool_take_back(f->pool, 0);
+	assert_int_equal(txpool_ready_count(f->pool), 1);
+}
+
 static void accepted_is_said_when_it_would_outlast_a_crash(void **state)
 {
 	struct fixture *f = *state;
@@ -1198,6 +1214,7 @@ int main(void)
 		POOL_TEST(a_wallet_cannot_use_up_the_limits_of_the_key),
 		POOL_TEST(accepted_is_said_when_it_would_outlast_a_crash),
 		POOL_TEST(who_validates_seals_what_it_forwarded),
+		POOL_TEST(a_returning_validator_batches_its_transactions_again),
 		POOL_TEST(one_transaction_an_account_and_nonce_is_pooled),
 		POOL_TEST(a_forged_one_takes_no_place),
 		POOL_TEST(an_account_has_64_pooled),
