@@ -7,9 +7,7 @@ from lib.recorded import RECORDS, records_with
 
 # Releases whose record was written by an earlier commit with the same formats and names.
 RECORDED_BY = {"211e03f": "6d9c567", "3c6a407": "598f045", "80a67f0": "d0b517d",
-               "eb2d6ce": "155f087"}
-# Still accepted, but no longer listed.
-UNLISTED = {"setting check_signatures"}
+               "eb2d6ce": "155f087", "dbaf09c": "d765949"}
 
 
 def released_records() -> list[str]:
@@ -28,5 +26,5 @@ def test_every_release_has_data_and_only_the_last_has_names():
 def test_released_names_still_exist(context):
     names = public_names.collect(context.network(validators=1), context.source)
     released = (RECORDS / released_records()[0] / "names.txt").read_text("utf-8").splitlines()
-    missing = public_names.missing_from(names | UNLISTED, released)
+    missing = public_names.missing_from(names, released)
     assert not missing, "\n".join(missing)
