@@ -37,8 +37,8 @@ int nonce_replace(struct cli *cli, struct nonce_choice *choice,
  * used its nonce if a short search finds it. Returns the exit code. */
 int nonce_fail_used(struct cli *cli, const struct hash *genesis,
 		    struct bytes raw, const struct admin_error *refusal);
-/* Search for that transaction, for at most --timeout. With --node, the
- * result is proven by a receipt. */
+/* Search for the transaction that has used the nonce, for at most --timeout.
+ * With --node, the result is proven by a receipt. */
 bool nonce_find_rival(struct cli *cli, struct nonce_rival *out,
 		      const struct hash *genesis,
 		      const struct nonce_choice *used);

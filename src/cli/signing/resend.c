@@ -285,14 +285,8 @@ static bool covers(struct hash *request, const struct cli *cli,
 	       identify_request(request, r);
 }
 
-bool resend_covers(const struct cli *cli, const struct resend *r)
-{
-	struct hash request;
-
-	return covers(&request, cli, r);
-}
-
-int resend_earlier(struct cli *cli, const struct resend *r, json_t **result)
+int resend_earlier(struct cli *cli, const struct resend *r, bool *is_covered,
+		   json_t **result)
 {
 	struct err_text text = {""};
 	struct hash request;
@@ -301,7 +295,8 @@ int resend_earlier(struct cli *cli, const struct resend *r, json_t **result)
 	*result = NULL;
 	/* A command with several transactions is done with the previous one. */
 	request_journal_close(true);
-	if (!covers(&request, cli, r))
+	*is_covered = covers(&request, cli, r);
+	if (!*is_covered)
 		return CLI_EXIT_OK;
 
 	const enum err e = request_journal_open(&entry, cli, &request, &text);

@@ -17,12 +17,12 @@ struct resend {
 	struct nonce_choice *choice;
 };
 
-/* Whether the request is of such a kind, and is to be sent. */
-bool resend_covers(const struct cli *cli, const struct resend *r);
 /* Lock the request's journal, and resend the transaction of an earlier run
  * whose outcome was not reported. Returns the exit code. With 0, *result is the
- * result of that transaction, or NULL if the caller may sign. */
-int resend_earlier(struct cli *cli, const struct resend *r, json_t **result);
+ * result of that transaction, or NULL if the caller may sign. *is_covered is
+ * false if the request needs no journal. */
+int resend_earlier(struct cli *cli, const struct resend *r, bool *is_covered,
+		   json_t **result);
 /* Record a SignedTx in that journal before it is sent. If that fails, only an
  * emergency continues. */
 enum err resend_record(const struct payload *payload,

@@ -724,10 +724,11 @@ static int resume(struct cli *cli, struct signer *s,
 		.is_nonce_given = s->nonce_given,
 		.choice = &s->choice,
 	};
+	bool is_covered;
+	const int code = resend_earlier(cli, &request, &is_covered, result);
 
-	s->tracks_refusals =
-		resend_covers(cli, &request) && !payload_is_emergency(payload);
-	return resend_earlier(cli, &request, result);
+	s->tracks_refusals = is_covered && !payload_is_emergency(payload);
+	return code;
 }
 
 static int transact(struct cli *cli, const struct payload *payload,
