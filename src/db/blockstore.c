@@ -211,6 +211,18 @@ void blockstore_put_unfinished(struct store_batch *to,
 	blockstore_put(to, &key, "", 0);
 }
 
+enum err blockstore_get_unfinished(struct store *s, struct bytes mark,
+				   uint8_t **raw, size_t *size)
+{
+	struct store_key key = {.size = mark.size};
+	struct writer w;
+
+	writer_init(&w, key.data, sizeof(key.data));
+	write_u8(&w, 'b');
+	write_bytes(&w, mark.data + 1, mark.size - 1);
+	return w.bad ? ERR_NOT_FOUND : blockstore_get(s, &key, raw, size);
+}
+
 enum err blockstore_look(struct store *s, const struct store_key *key)
 {
 	uint8_t *value = NULL;

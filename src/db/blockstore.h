@@ -108,6 +108,10 @@ void blockstore_put_batch(struct store_batch *to, const struct batch_ref *ref,
 /* The same, with the mark that it is not final yet. */
 void blockstore_put_unfinished(struct store_batch *to,
 			       const struct batch_ref *ref, struct bytes raw);
+/* Read the batch whose mark has the key `mark`. Errors: those of
+ * blockstore_get. */
+enum err blockstore_get_unfinished(struct store *s, struct bytes mark,
+				   uint8_t **raw, size_t *size) MUST_USE;
 /* Without reading half a megabyte to know. */
 bool blockstore_has_batch(struct store *s, const struct batch_ref *ref);
 

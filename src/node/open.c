@@ -50,6 +50,7 @@
 #include "node/peers/link_reports.h"
 #include "node/socket_link.h"
 #include "node/sync/closed_ballots.h"
+#include "node/sync/own_batches.h"
 #include "node/sync/serve.h"
 #include "node/sync/snapshots.h"
 #include "node/sync/state_sync.h"
@@ -448,17 +449,12 @@ static bool restore_batch(void *context, struct bytes key, struct bytes value)
 {
 	struct restoring *restoring = context;
 	struct node *n = restoring->n;
-	struct store_key k = {.size = key.size};
 	struct err_text text = {""};
-	struct writer w;
 	uint8_t *raw;
 	size_t size;
 
 	(void)value;
-	writer_init(&w, k.data, sizeof(k.data));
-	write_u8(&w, 'b');
-	write_bytes(&w, key.data + 1, key.size - 1);
-	if (w.bad || blockstore_get(n->store, &k, &raw, &size) != ERR_OK) {
+	if (blockstore_get_unfinished(n->store, key, &raw, &size) != ERR_OK) {
 		raw = NULL;
 		err_set(&text, ERR_NOT_FOUND, "its contents are missing");
 	} else {
@@ -810,6 +806,8 @@ static enum err load_data(struct node *n, struct err_text *text)
 				  text);
 	if (e == ERR_OK)
 		e = writeahead_restore(n, text);
+	if (e == ERR_OK)
+		e = own_batches_restore(n, text);
 	return e;
 }
 

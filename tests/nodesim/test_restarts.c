@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "db/deferred_votes.h"
+#include "db/join_stage.h"
 #include "node/commit/repacker.h"
 #include "node/sync/snapshots.h"
 #include "tests/nodesim/disk.h"
@@ -200,6 +201,86 @@ DIRECTED_TEST(an_interrupted_state_sync_is_not_reported_as_damage)
 		host_cut_power(h);
 		operator_back_up(h);
 	}
+}
+
+static bool drops_batches_of_n3(const struct host *from, const struct host *to,
+				uint8_t kind)
+{
+	return from == &hosts[3] && kind == WIRE_BATCH;
+}
+
+static void prune_beyond(uint64_t height)
+{
+	EACH_NODE (peer) {
+		while (peer->node && commit_base(peer->node) <= height) {
+			finalise(hosts, 1);
+			task_sleep(SECOND);
+		}
+	}
+}
+
+/* Let a validator without blocks accept a transaction, after its peers have
+ * pruned the first block. */
+static const struct submission *accept_when_stranded(struct host *h)
+{
+	host_kill(h);
+	prune_beyond(1);
+	operator_remove_database(h);
+	host_start(h);
+	EXPECT(AWAIT(h->node, MINUTE));
+	return have_accepted(h, HOUR);
+}
+
+static void start_pruning(void)
+{
+	plan();
+	EACH_NODE (h)
+		host_configure(h, "keep", "10s");
+	start();
+}
+
+DIRECTED_TEST(state_sync_keeps_an_accepted_transaction)
+{
+	struct host *h = &hosts[3];
+
+	start_pruning();
+	for (unsigned syncs = 0; syncs <= 24; syncs++) {
+		network.drops = drops_batches_of_n3;
+
+		const struct submission *s = accept_when_stranded(h);
+
+		EXPECT(AWAIT(file_is_there(h->name, JOIN_FOLDER), MINUTE));
+		for (unsigned i = 0; i < syncs; i++)
+			disk_await_sync(h, SECOND);
+		if (syncs > 0) {
+			host_cut_power(h);
+			host_start(h);
+		}
+		EXPECT(AWAIT(h->node && commit_base(h->node) > 0, MINUTE));
+		EXPECT(!s->height && !file_is_there(h->name, "own-batches"));
+		network.drops = NULL;
+		EXPECT(AWAIT(s->height, MINUTE));
+	}
+}
+
+DIRECTED_TEST(state_sync_keeps_a_batch_that_a_skipped_block_has_listed)
+{
+	struct host *h = &hosts[3];
+
+	start_pruning();
+
+	const struct submission *s = accept_when_stranded(h);
+
+	EXPECT(AWAIT(s->height, MINUTE));
+	host_kill(h);
+	prune_beyond(s->height);
+	host_start(h);
+	EXPECT(AWAIT(file_is_there(h->name, "own-batches"), MINUTE));
+	EXPECT(AWAIT(h->node && commit_base(h->node) > s->height, MINUTE));
+	EXPECT(liveness_check_finality());
+	EXPECT(AWAIT(batchpool_count(h->node->batches) == 0 &&
+			     txpool_count(h->node->txpool) == 0,
+		     MINUTE));
 }
 
 DIRECTED_TEST(snapshots_continue_after_a_suspension_inside_one)

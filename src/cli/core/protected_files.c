@@ -69,6 +69,7 @@ bool protected_is_node_entry(const char *name)
 					    "later-epochs",
 					    "log",
 					    "mail",
+					    "own-batches",
 					    "peers.json",
 					    "peers.json.damaged",
 					    "ports",
