@@ -15,6 +15,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <sys/xattr.h>
@@ -444,6 +445,20 @@ enum err file_sync_folder(const char *path, struct err_text *text)
 		e = file_fail(text, errno, "sync", folder);
 	close(fd);
 	return e;
+}
+
+int file_lock_folder(const char *dir)
+{
+	const int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+	if (fd < 0 || flock(fd, LOCK_EX) == 0)
+		return fd;
+
+	const int error_number = errno;
+
+	(void)close(fd);
+	errno = error_number;
+	return -1;
 }
 
 /* A synced temporary file beside `path`; its name goes into `temporary`. */

@@ -82,6 +82,10 @@ enum err file_create(const char *path, const void *data, size_t size,
 /* Make a rename or creation in the folder of `path` durable. */
 enum err file_sync_folder(const char *path, struct err_text *text) MUST_USE;
 
+/* Wait for an exclusive lock on a directory. Returns a descriptor, which holds
+ * the lock until it is closed, or -1 with errno set. */
+int file_lock_folder(const char *dir);
+
 /* Rename, durably. */
 enum err file_move(const char *from, const char *to,
 		   struct err_text *text) MUST_USE;

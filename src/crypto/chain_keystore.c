@@ -3,11 +3,9 @@
 #include "crypto/key_file.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 void chain_keystore_retired_name(char out[KEY_NAME_BYTES],
@@ -188,16 +186,14 @@ static enum err rotate(struct chain_key_change *out, const char *dir,
 		       const struct passphrase *passphrase,
 		       struct successor next, struct err_text *text)
 {
-	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	/* Without the lock, two runs could retire the same key, and the second
+	 * would overwrite the first one's new key, which the node may use. */
+	const int fd = file_lock_folder(dir);
 	enum err e;
 
 	if (fd < 0)
-		return file_fail(text, errno, "open", dir);
-	/* Without the lock, two runs could retire the same key, and the second
-	 * would overwrite the first one's new key, which the node may use. */
-	e = flock(fd, LOCK_EX) == 0
-		    ? rotate_locked(out, dir, passphrase, next, text)
-		    : file_fail(text, errno, "lock", dir);
+		return file_fail(text, errno, "lock", dir);
+	e = rotate_locked(out, dir, passphrase, next, text);
 	close(fd);
 	return e;
 }

@@ -22,7 +22,6 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #define KEEP_DEFAULT 14
@@ -92,9 +91,7 @@ static enum err begin(struct rotation *r, struct err_text *text)
 		return ERR_IO;
 	}
 	/* Some network file systems cannot lock a directory. */
-	r->lock = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (r->lock >= 0)
-		(void)flock(r->lock, LOCK_EX);
+	r->lock = file_lock_folder(dir);
 	load_state(r);
 	return ERR_OK;
 }

@@ -7,10 +7,8 @@
 
 #include "admin/json/json_file.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -98,12 +96,10 @@ static enum err save(const struct remote *r, json_t *file,
 static enum err update(const struct remote *r, const char *folder,
 		       struct err_text *text)
 {
-	const int lock = open(folder, O_RDONLY | O_CLOEXEC);
+	const int lock = file_lock_folder(folder);
 	json_t *file;
 	enum err e;
 
-	if (lock >= 0)
-		flock(lock, LOCK_EX);
 	e = load(r, &file, text);
 	if (e == ERR_NOT_FOUND)
 		file = json_pack("{s{}s{}}", "networks", "seen");

@@ -3,13 +3,11 @@
 #include "base/owner.h"
 #include "cli/core/journal_path.h"
 
-#include <fcntl.h>
 #include <inttypes.h>
 #include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 /* A record of this length covers every transaction with its nonce. */
@@ -93,14 +91,12 @@ enum err refusals_add(const struct cli *cli, const struct hash *genesis,
 		return ERR_IO;
 	memcpy(dir, path, sizeof(dir));
 
-	const int lock = open(dirname(dir), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	const int lock = file_lock_folder(dirname(dir));
 
 	if (lock < 0)
 		return ERR_IO;
 
-	const enum err e = flock(lock, LOCK_EX) == 0
-				   ? extend_record(path, choice, id)
-				   : ERR_IO;
+	const enum err e = extend_record(path, choice, id);
 
 	(void)close(lock);
 	return e;
