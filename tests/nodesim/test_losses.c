@@ -115,6 +115,38 @@ DIRECTED_TEST(loss_does_not_keep_a_wiped_validator_from_its_early_blocks)
 	liveness_check_finality();
 }
 
+static bool permits_block_at(uint64_t time_ms)
+{
+	const struct block_header header = {.time_ms = time_ms};
+	const bool is_permitted =
+		rollback_permits_import(host_enter(hosts), host_key(&hosts[1]),
+					&header.parent, &header);
+
+	host_leave();
+	return is_permitted;
+}
+
+DIRECTED_TEST(loss_keeps_a_wiped_validator_from_the_blocks_of_an_earlier_gap)
+{
+	start_with_voters(1);
+	losses_restore_sole(hosts, false);
+
+	const struct history_gap first =
+		gap_last(ledger_governance(hosts->node->ledger));
+
+	finish_vote();
+	losses_restore_sole(hosts, false);
+	host_stop(hosts);
+	operator_wipe(hosts, true);
+	network_isolate(hosts);
+	host_start(hosts);
+	EXPECT(AWAIT(hosts->node, MINUTE));
+	task_sleep(SECOND);
+	EXPECT(permits_block_at(first.from_ms));
+	EXPECT(!permits_block_at(first.from_ms + 1));
+	EXPECT(permits_block_at(first.until_ms));
+}
+
 static uint64_t lost_view;
 
 /* Every node stops sending once it has the notarization. */

@@ -40,6 +40,16 @@ static const struct block_header *new_block(const struct node *n)
 	return h->time_ms >= MIN(rollback_end_ms(n), started_ms) ? h : NULL;
 }
 
+/* Both histories have such a block, which a wiped node fetches again, unless it
+ * was lost in an earlier rollback. */
+static bool precedes_branch(const struct node *n, uint64_t time_ms)
+{
+	const struct history_gap earlier = n->recovery.earlier_gap;
+
+	return time_ms <= n->recovery.saved.gap_from_ms &&
+	       (time_ms <= earlier.from_ms || time_ms >= earlier.until_ms);
+}
+
 /* Until this node votes for a new block, lost blocks are welcome. Afterwards
  * that block may be finalised elsewhere, unless more than f of the weight will
  * never sign FINALIZE for it. That holds for validators with the lost blocks,
@@ -54,9 +64,7 @@ bool rollback_permits_import(struct node *n, const struct public_key *peer,
 
 	if (!own || last->time_ms >= MIN(own->time_ms, rollback_end_ms(n)))
 		return true;
-	/* Both histories have these blocks, which a wiped node fetches again.
-	 */
-	if (last->time_ms <= n->recovery.saved.gap_from_ms)
+	if (precedes_branch(n, last->time_ms))
 		return true;
 	if (!hash_equal(&s->offered, first))
 		*s = (struct rollback_state){.offered = *first,
