@@ -208,7 +208,7 @@ void transition_if_due(struct node *n)
 		txpool_take_back(n->txpool, clock_mono_ms());
 	/* A former validator's batches count for only one further epoch. */
 	if (observed && !node_is_validator(n))
-		txpool_forget_batches(n->txpool);
+		txpool_forget_batches(n->txpool, 0);
 	batchpool_set_origins(n->batches, n->epoch.origins,
 			      n->epoch.origin_count);
 	tell_net(n);

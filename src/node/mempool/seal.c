@@ -40,7 +40,10 @@ void seal_on_signature(struct node *n)
 	struct signature signature;
 
 	/* A former validator forwards the transactions instead. */
-	s->is_signing = s->is_signing && node_is_validator(n);
+	if (s->is_signing && !node_is_validator(n)) {
+		s->is_signing = false;
+		txpool_forget_batches(n->txpool, ref.sequence);
+	}
 	batch_sign_bytes(message, &ref.digest);
 	if (!s->is_signing ||
 	    !signer_sign(n->signer, &signature, SIGNER_BATCH,

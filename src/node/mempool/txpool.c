@@ -1154,13 +1154,14 @@ void txpool_forget_ways(struct txpool *pool)
 	}
 }
 
-void txpool_forget_batches(struct txpool *pool)
+void txpool_forget_batches(struct txpool *pool, uint64_t first)
 {
 	struct pooled *p;
 
 	DL_FOREACH (pool->sent, p) {
-		if (p->batch != 0)
-			pool->sealed_count[p->queue]--;
+		if (p->batch == 0 || p->batch < first)
+			continue;
+		pool->sealed_count[p->queue]--;
 		p->batch = 0;
 	}
 }

@@ -161,9 +161,9 @@ const struct tx *txpool_find(const struct txpool *pool, const struct hash *id,
 			     struct tx_way **way);
 /* Others validate now: nobody has been tried. */
 void txpool_forget_ways(struct txpool *pool);
-/* Treat the transactions in this node's batches as forwarded, because no block
- * may list those batches any more. */
-void txpool_forget_batches(struct txpool *pool);
+/* Treat the transactions in this node's batches from the sequence `first` on as
+ * forwarded, because no block can list those batches any more. */
+void txpool_forget_batches(struct txpool *pool, uint64_t first);
 /* This node validates now: what it forwarded it seals itself. */
 void txpool_take_back(struct txpool *pool, uint64_t now_ms);
 /* Visit those popped before `before_ms`; each visited counts as popped now. The

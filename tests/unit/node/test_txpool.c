@@ -445,7 +445,10 @@ static void a_returning_validator_batches_its_transactions_again(void **state)
 	txpool_pop(f->pool, 7, 0);
 	txpool_kept(f->pool, 7);
 	assert_answer(f, 1, ERR_OK);
-	txpool_forget_batches(f->pool);
+	txpool_forget_batches(f->pool, 8);
+	txpool_take_back(f->pool, 0);
+	assert_int_equal(txpool_ready_count(f->pool), 0);
+	txpool_forget_batches(f->pool, 7);
 	assert_null(txpool_peek(f->pool));
 	txpool_take_back(f->pool, 0);
 	assert_int_equal(txpool_ready_count(f->pool), 1);
