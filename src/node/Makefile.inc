@@ -96,7 +96,6 @@ libnode_a_SOURCES = \
 	src/node/commit/repacker.c src/node/commit/repacker.h \
 	src/node/sync/closed_ballots.c src/node/sync/closed_ballots.h \
 	src/node/sync/fetch_peer.c src/node/sync/fetch_peer.h \
-	src/node/sync/own_batches.c src/node/sync/own_batches.h \
 	src/node/sync/peer_rotation.c src/node/sync/peer_rotation.h \
 	src/node/sync/retired_fetch.c src/node/sync/retired_fetch.h \
 	src/node/sync/serve.c src/node/sync/serve.h \

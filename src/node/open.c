@@ -50,13 +50,13 @@
 #include "node/peers/link_reports.h"
 #include "node/socket_link.h"
 #include "node/sync/closed_ballots.h"
-#include "node/sync/own_batches.h"
 #include "node/sync/serve.h"
 #include "node/sync/snapshots.h"
 #include "node/sync/state_sync.h"
 #include "node/sync/sync.h"
 #include "node/trustee/trustee.h"
 #include "statesync/join.h"
+#include "statesync/own_batches.h"
 #include "storage/rehearsal.h"
 #include "storage/reserve.h"
 #include "storage/store_copy.h"
@@ -807,7 +807,11 @@ static enum err load_data(struct node *n, struct err_text *text)
 	if (e == ERR_OK)
 		e = writeahead_restore(n, text);
 	if (e == ERR_OK)
-		e = own_batches_restore(n, text);
+		e = own_batches_restore(
+			&(struct batch_owner){n->config->data_dir,
+					      &n->genesis_hash,
+					      secret_key_public(n->key)},
+			n->store, n->ledger, text);
 	return e;
 }
 

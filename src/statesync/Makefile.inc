@@ -9,6 +9,7 @@ libstatesync_a_SOURCES = \
 	src/statesync/join.c src/statesync/join.h \
 	src/statesync/message.h \
 	src/statesync/offers.c \
+	src/statesync/own_batches.c src/statesync/own_batches.h \
 	src/statesync/peers.c src/statesync/peers.h \
 	src/statesync/steps.h \
 	src/statesync/trust_anchor.c

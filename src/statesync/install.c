@@ -6,6 +6,7 @@
 #include "db/blockstore.h"
 #include "db/stored_state.h"
 #include "governance/records/records.h"
+#include "statesync/own_batches.h"
 #include "storage/datadir.h"
 
 #define PIECE_BYTES ((size_t)4 << 20)
@@ -145,10 +146,14 @@ enum err install(struct join_peers *s, const struct snapshot_file *file,
 				.lineage = &by->lineage,
 				.head = file->head,
 				.text = text};
+	const struct batch_owner owner = {dir, &s->order->genesis_hash,
+					  secret_key_public(s->order->key)};
 	char path[FILE_PATH_BYTES];
-	enum err e = stage_begin_store(dir, text);
+	enum err e = own_batches_save(&owner, text);
 
 	store_batch_init(&in.batch);
+	if (!e)
+		e = stage_begin_store(dir, text);
 	if (!e)
 		e = file_path(path, dir, "db");
 	if (!e)

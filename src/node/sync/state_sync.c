@@ -1,4 +1,4 @@
-/* Automatic state sync. The daemon uses it only where no data can be lost:
+/* Automatic state sync. The daemon uses it only where no block can be lost:
  * after `db wipe`, and when it has no blocks yet and its peers have pruned the
  * block that it needs. */
 #include "statesync/steps.h"
@@ -9,7 +9,6 @@
 #include "base/span.h"
 #include "node/commit/commit.h"
 #include "node/state.h"
-#include "node/sync/own_batches.h"
 #include "node/sync/sync.h"
 
 #include <inttypes.h>
@@ -129,12 +128,8 @@ enum err state_sync_at_start(struct node *n, struct err_text *text)
 	if (!file_is_there(dir, JOIN_FULL_MARK) &&
 	    (stage == JOIN_WANTED ||
 	     (stage == JOIN_HAS_STORE &&
-	      join_store_has_no_block(&base, dir, &n->genesis_hash)))) {
-		if (stage == JOIN_HAS_STORE)
-			e = own_batches_save(n, text);
-		if (!e)
-			e = run(n, &base, text);
-	}
+	      join_store_has_no_block(&base, dir, &n->genesis_hash))))
+		e = run(n, &base, text);
 	/* The next start tries again, unless blocks have come by then. */
 	return e || n->join_again_ms > 0 ? e : join_end(dir, text);
 }

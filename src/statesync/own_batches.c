@@ -1,0 +1,196 @@
+#include "statesync/own_batches.h"
+
+#include "base/arena.h"
+#include "base/files.h"
+#include "base/network_time.h"
+#include "base/protocol.h"
+#include "db/blockstore.h"
+#include "db/join_stage.h"
+#include "proto/codec_tx.h"
+#include "storage/store_wipe.h"
+
+#include <stdlib.h>
+
+/* A sequence of batches, each after its length as a u32. */
+#define SAVED_FILE "own-batches"
+
+/* Returns false unless the owner has signed the batch. The signature decides,
+ * because the owner's origin number is unknown until the state is loaded. */
+static bool parse_own(struct batch *out, struct batch_ref *ref,
+		      struct arena *arena, const struct batch_owner *owner,
+		      struct bytes raw)
+{
+	arena_reset(arena);
+	if (batch_parse(out, arena, raw, NULL) != ERR_OK ||
+	    batch_digest(&ref->digest, owner->genesis, out, NULL) != ERR_OK)
+		return false;
+	ref->origin = out->origin;
+	ref->sequence = out->sequence;
+	return batch_verify(owner->key, &ref->digest, &out->signature);
+}
+
+/* --- Saving --- */
+
+struct saving {
+	const struct batch_owner *owner;
+	struct store *store;
+	struct arena arena;
+	uint8_t *data;
+	size_t size, capacity;
+	enum err error;
+};
+
+static void append(struct saving *s, struct bytes raw)
+{
+	const size_t size = sizeof(uint32_t) + raw.size;
+	struct writer w;
+
+	if (s->size + size > s->capacity) {
+		s->capacity = 2 * (s->size + size);
+		s->data = mem_resize(s->data, s->capacity);
+	}
+	writer_init(&w, s->data + s->size, size);
+	write_blob(&w, raw.data, raw.size);
+	s->size += size;
+}
+
+static bool append_if_own(void *context, struct bytes key, struct bytes value)
+{
+	struct saving *s = context;
+	struct batch_ref ref;
+	struct batch batch;
+	uint8_t *raw;
+	size_t size;
+	const enum err e =
+		blockstore_get_unfinished(s->store, key, &raw, &size);
+
+	(void)value;
+	if (e) {
+		s->error = e == ERR_NOT_FOUND ? ERR_OK : e;
+		return s->error == ERR_OK;
+	}
+	if (parse_own(&batch, &ref, &s->arena, s->owner,
+		      (struct bytes){raw, size}))
+		append(s, batch.raw);
+	free(raw);
+	return true;
+}
+
+static enum err collect(struct saving *s, const char *db, struct err_text *text)
+{
+	enum err e = store_open(&s->store, db, text);
+
+	if (!e)
+		e = store_scan(
+			s->store, (struct bytes){(const uint8_t *)"u", 1},
+			(struct bytes){NULL, 0}, 0, append_if_own, s, text);
+	store_close(&s->store);
+	if (!e && s->error)
+		return err_set(text, s->error,
+			       "cannot read a transaction batch in %.150s; "
+			       "\"bcai-gov db wipe\" continues without it",
+			       db);
+	return e;
+}
+
+enum err own_batches_save(const struct batch_owner *owner,
+			  struct err_text *text)
+{
+	struct saving s = {.owner = owner};
+	char db[FILE_PATH_BYTES], path[FILE_PATH_BYTES];
+
+	if (file_path(db, owner->data_dir, "db") ||
+	    file_path(path, owner->data_dir, SAVED_FILE))
+		return err_set(text, ERR_IO, "path too long");
+	if (!store_exists(db) || join_is_installing(owner->data_dir))
+		return ERR_OK;
+	arena_init(&s.arena, CODEC_BATCH_ARENA_BYTES);
+
+	enum err e = collect(&s, db, text);
+
+	if (!e && s.size > 0)
+		e = file_replace(path, s.data, s.size, 0640, text);
+	arena_fini(&s.arena);
+	free(s.data);
+	return e;
+}
+
+/* --- Restoring --- */
+
+/* If a block listed such a batch again, the replay detector would report the
+ * accounts. */
+static bool has_only_used_nonces(const struct batch *batch,
+				 const struct hash *genesis,
+				 const struct ledger *ledger)
+{
+	struct arena arena;
+	bool is_used = true;
+
+	arena_init(&arena, LIMIT_DECODE_BYTES);
+	for (uint32_t i = 0; is_used && i < batch->count; i++) {
+		struct tx tx;
+
+		arena_reset(&arena);
+		is_used = !codec_tx_decode_as(
+				  &tx, &arena, genesis, batch->txs[i],
+				  protocol_version_supported(), NULL) &&
+			  ledger_admit(ledger, NULL, &tx, network_time_ms(),
+				       NULL) == ERR_REPLAY;
+	}
+	arena_fini(&arena);
+	return is_used;
+}
+
+static enum err put_missing(const struct batch_owner *owner,
+			    struct store *store, const struct ledger *ledger,
+			    struct bytes saved, struct err_text *text)
+{
+	struct store_batch missing;
+	const struct store_batch *list[] = {&missing};
+	struct arena arena;
+	struct reader r;
+
+	store_batch_init(&missing);
+	arena_init(&arena, CODEC_BATCH_ARENA_BYTES);
+	reader_init(&r, saved.data, saved.size);
+	while (!r.bad && reader_left(&r) > 0) {
+		const struct bytes raw = read_blob(&r, LIMIT_BATCH_BYTES);
+		struct batch_ref ref;
+		struct batch batch;
+
+		if (parse_own(&batch, &ref, &arena, owner, raw) &&
+		    !blockstore_has_batch(store, &ref) &&
+		    !has_only_used_nonces(&batch, owner->genesis, ledger))
+			blockstore_put_unfinished(&missing, &ref, raw);
+	}
+
+	const enum err e = missing.count > 0
+				   ? store_write(store, list, 1, true, text)
+				   : ERR_OK;
+
+	arena_fini(&arena);
+	store_batch_fini(&missing);
+	return e;
+}
+
+enum err own_batches_restore(const struct batch_owner *owner,
+			     struct store *store, const struct ledger *ledger,
+			     struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	uint8_t *data;
+	size_t size;
+
+	if (!file_is_there(owner->data_dir, SAVED_FILE))
+		return ERR_OK;
+
+	enum err e = file_path(path, owner->data_dir, SAVED_FILE);
+
+	if (!e)
+		e = file_read(&data, &size, path, UINT32_MAX, text);
+	if (e)
+		return e;
+	e = put_missing(owner, store, ledger, (struct bytes){data, size}, text);
+	free(data);
+	return e ? e : file_remove_tree(owner->data_dir, SAVED_FILE, text);
+}

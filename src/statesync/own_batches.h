@@ -1,0 +1,28 @@
+/* Preservation of a validator's unfinalised batches while state sync replaces
+ * its store. The node may have answered `accepted` for their transactions, and
+ * may have the only copy. The batches wait in a file, so that they also survive
+ * a crash between the two stores. SPEC snapshots 4.3. */
+#ifndef BCAI_STATESYNC_OWN_BATCHES_H
+#define BCAI_STATESYNC_OWN_BATCHES_H
+
+#include "ledger/ledger.h"
+#include "storage/store.h"
+
+/* All borrowed. */
+struct batch_owner {
+	const char *data_dir;
+	const struct hash *genesis;
+	const struct public_key *key;
+};
+
+/* Copy the batches from the store, if one exists, to the file. The store must
+ * be closed. */
+enum err own_batches_save(const struct batch_owner *owner,
+			  struct err_text *text) MUST_USE;
+/* Move the batches from the file, if it exists, to the store, except those
+ * whose nonces are all used in `ledger`. Call before the writer starts. */
+enum err own_batches_restore(const struct batch_owner *owner,
+			     struct store *store, const struct ledger *ledger,
+			     struct err_text *text) MUST_USE;
+
+#endif
