@@ -147,9 +147,9 @@ enum err install(struct join_peers *s, const struct snapshot_file *file,
 				.head = file->head,
 				.text = text};
 	const struct batch_owner owner = {dir, &s->order->genesis_hash,
-					  secret_key_public(s->order->key)};
+					  s->order->node};
 	char path[FILE_PATH_BYTES];
-	enum err e = own_batches_save(&owner, text);
+	enum err e = owner.key ? own_batches_save(&owner, text) : ERR_OK;
 
 	store_batch_init(&in.batch);
 	if (!e)

@@ -117,28 +117,33 @@ enum err own_batches_save(const struct batch_owner *owner,
 
 /* --- Restoring --- */
 
+static bool is_spent(const struct tx *tx, const struct ledger *ledger)
+{
+	return tx->valid_until_ms < ledger_last_block(ledger)->time_ms ||
+	       ledger_admit(ledger, NULL, tx, network_time_ms(), NULL) ==
+		       ERR_REPLAY;
+}
+
 /* If a block listed such a batch again, the replay detector would report the
  * accounts. */
-static bool has_only_used_nonces(const struct batch *batch,
-				 const struct hash *genesis,
-				 const struct ledger *ledger)
+static bool is_all_spent(const struct batch *batch, const struct hash *genesis,
+			 const struct ledger *ledger)
 {
 	struct arena arena;
-	bool is_used = true;
+	bool spent = true;
 
 	arena_init(&arena, LIMIT_DECODE_BYTES);
-	for (uint32_t i = 0; is_used && i < batch->count; i++) {
+	for (uint32_t i = 0; spent && i < batch->count; i++) {
 		struct tx tx;
 
 		arena_reset(&arena);
-		is_used = !codec_tx_decode_as(
-				  &tx, &arena, genesis, batch->txs[i],
-				  protocol_version_supported(), NULL) &&
-			  ledger_admit(ledger, NULL, &tx, network_time_ms(),
-				       NULL) == ERR_REPLAY;
+		spent = !codec_tx_decode_as(&tx, &arena, genesis, batch->txs[i],
+					    protocol_version_supported(),
+					    NULL) &&
+			is_spent(&tx, ledger);
 	}
 	arena_fini(&arena);
-	return is_used;
+	return spent;
 }
 
 static enum err put_missing(const struct batch_owner *owner,
@@ -160,7 +165,7 @@ static enum err put_missing(const struct batch_owner *owner,
 
 		if (parse_own(&batch, &ref, &arena, owner, raw) &&
 		    !blockstore_has_batch(store, &ref) &&
-		    !has_only_used_nonces(&batch, owner->genesis, ledger))
+		    !is_all_spent(&batch, owner->genesis, ledger))
 			blockstore_put_unfinished(&missing, &ref, raw);
 	}
 

@@ -20,7 +20,8 @@ struct batch_owner {
 enum err own_batches_save(const struct batch_owner *owner,
 			  struct err_text *text) MUST_USE;
 /* Move the batches from the file, if it exists, to the store, except those
- * whose nonces are all used in `ledger`. Call before the writer starts. */
+ * whose transactions are all expired or replays in `ledger`. Call before the
+ * writer starts. */
 enum err own_batches_restore(const struct batch_owner *owner,
 			     struct store *store, const struct ledger *ledger,
 			     struct err_text *text) MUST_USE;

@@ -433,6 +433,7 @@ bool operator_run_join(struct host *h)
 		.genesis = &world.genesis,
 		.genesis_hash = world.genesis_hash,
 		.key = h->key,
+		.node = host_key(h),
 		.peers = (const char *const *)peers->items,
 		.peer_count = peers->count,
 		.compare_only = is_full,

@@ -405,6 +405,7 @@ static enum err run_state_sync(struct joining *j)
 	enum err e;
 
 	j->order.key = j->node_key ? j->node_key : throw_away;
+	j->order.node = &j->node;
 	j->order.yields = j->node_key != NULL;
 	e = join_run(&j->result, &j->order, &j->text);
 	j->is_unanswered = (e == ERR_NO_SOURCE || e == ERR_TIMEOUT) &&

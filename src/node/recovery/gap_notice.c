@@ -10,7 +10,8 @@
 /* How long the web app shows the notice of a gap. */
 #define NOTICE_MS (UINT64_C(14) * 24 * 60 * 60 * 1000)
 
-/* The file only improves a notice, so a damaged file is ignored. */
+/* A damaged file is ignored, because it must not keep a validator from
+ * starting. */
 void gap_notice_open(struct node *n)
 {
 	struct history_gap gap;

@@ -2,7 +2,8 @@
  *
  * The ledger keeps only the last gap. If a gap follows another while clients
  * still show the notice of the first, the notice must cover both. The node
- * therefore keeps the replaced gap, in the file `earlier-gap`. */
+ * therefore keeps the replaced gap, in the file `earlier-gap`. rollback.c uses
+ * it too, to recognise the blocks that an earlier rollback has lost. */
 #ifndef BCAI_NODE_RECOVERY_GAP_NOTICE_H
 #define BCAI_NODE_RECOVERY_GAP_NOTICE_H
 

@@ -247,6 +247,33 @@ def test_snapshots_by_the_daemon(context):
 
 
 @pytest.mark.slow
+def test_join_keeps_an_accepted_transaction(context):
+    """A wiped validator finds no peer, starts at the genesis and accepts a
+    transaction. `join` then replaces the database that has the only copy."""
+    net = context.network(params=["checkpoint.blocks=1"])
+    *others, wiped = net.nodes
+    net.propose("henry_dao")
+    certified(others[0])
+    joiner = Joiner(context, others[0])
+    for node in net.nodes:
+        node.stop()
+    net.cli("--data-dir", wiped.folder, "db", "wipe", "--yes", expect=0)
+    wiped.start(ready=False)
+    wait_until("it has started at the genesis", 60, lambda: wiped.log().count("started as") == 2)
+    tx = wiped.cli("members", "name", "Kept", "--as", "alice_whale", "--wait", "accepted",
+                   expect=0).data["tx"]
+    wiped.stop()
+    for node in others:
+        node.start(ready=False)
+    for node in others:
+        node.wait_ready()
+    assert joiner.join(wiped.folder, others).data["snapshot"]
+    wiped.start()
+    wait_until("the transaction is finalised", 60,
+               lambda: others[0].cli("tx", "show", tx).code == 0)
+
+
+@pytest.mark.slow
 def test_snapshots_recorded(context):
     """The current programs open the backups, pruned stores and state snapshots
     of earlier versions."""
