@@ -1,7 +1,7 @@
-/* Preservation of a validator's unfinalised batches while state sync replaces
- * its store. The node may have answered `accepted` for their transactions, and
- * may have the only copy. The batches wait in a file, so that they also survive
- * a crash between the two stores. SPEC snapshots 4.3. */
+/* Preservation of a validator's unfinalised batches while state sync or
+ * `db wipe` replaces its store. The node may have answered `accepted` for their
+ * transactions, and may have the only copy. The batches wait in a file, so that
+ * they also survive a crash between the two stores. SPEC snapshots 4.3. */
 #ifndef BCAI_STATESYNC_OWN_BATCHES_H
 #define BCAI_STATESYNC_OWN_BATCHES_H
 

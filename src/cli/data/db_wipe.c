@@ -8,9 +8,11 @@
 #include "cli/data/backup_verify.h"
 #include "cli/data/db_check.h"
 #include "cli/data/set_aside.h"
+#include "cli/setup/data_dir.h"
 #include "crypto/keystore.h"
 #include "db/join_stage.h"
 #include "db/snapshot_file.h"
+#include "statesync/own_batches.h"
 #include "storage/datadir.h"
 #include "storage/store_wipe.h"
 
@@ -128,12 +130,27 @@ static enum err plan_start(const char *dir, bool full, struct err_text *text)
 	return e || full ? e : file_make_folder(path, dir, JOIN_FOLDER, text);
 }
 
+/* An error must not stop the wipe, which is the remedy for a damaged store. */
+static enum err save_batches(const struct cli *cli)
+{
+	struct signlog_identity own;
+	struct err_text unused;
+	const enum err e = data_dir_identity(cli, &own, &unused);
+
+	return e ? e
+		 : own_batches_save(&(struct batch_owner){cli->data_dir,
+							  &own.genesis,
+							  &own.key},
+				    &unused);
+}
+
 /* The order matters after a crash. The mode of the next start is recorded
  * before the store is deleted. The store is deleted before the snapshots,
  * because a pruned store needs the newest snapshot. */
-static enum err wipe(const char *dir, bool full, const char *kept,
+static enum err wipe(const struct cli *cli, bool full, const char *kept,
 		     struct err_text *text)
 {
+	const char *dir = cli->data_dir;
 	char db[FILE_PATH_BYTES];
 	enum join_stage stage;
 	enum err unmade = ERR_OK, e = file_path(db, dir, "db");
@@ -142,8 +159,10 @@ static enum err wipe(const char *dir, bool full, const char *kept,
 		e = join_look(&stage, dir, text);
 	if (!e && kept[0])
 		e = keep_data(dir, db, kept, text);
-	if (!e)
+	if (!e) {
+		(void)save_batches(cli);
 		unmade = plan_start(dir, full, text);
+	}
 	/* If the disk is full, retry after the deletion has freed space. */
 	if (unmade && unmade != ERR_DISK_FULL)
 		return unmade;
@@ -318,7 +337,7 @@ static int cmd_DB_WIPE(struct cli *cli)
 	if (!e && !cli->dry_run)
 		e = confirm(cli, &text);
 	if (!e && !cli->dry_run)
-		e = wipe(cli->data_dir, full, kept, &text);
+		e = wipe(cli, full, kept, &text);
 	data_lock_release(&lock);
 	if (e)
 		return cli_fail_code(cli, e, text.text);

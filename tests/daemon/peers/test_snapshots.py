@@ -247,9 +247,10 @@ def test_snapshots_by_the_daemon(context):
 
 
 @pytest.mark.slow
-def test_join_keeps_an_accepted_transaction(context):
+@pytest.mark.parametrize("command", ["join", "wipe"])
+def test_a_new_store_keeps_an_accepted_transaction(context, command):
     """A wiped validator finds no peer, starts at the genesis and accepts a
-    transaction. `join` then replaces the database that has the only copy."""
+    transaction. The command then replaces the store that has the only copy."""
     net = context.network(params=["checkpoint.blocks=1"])
     *others, wiped = net.nodes
     net.propose("henry_dao")
@@ -267,7 +268,10 @@ def test_join_keeps_an_accepted_transaction(context):
         node.start(ready=False)
     for node in others:
         node.wait_ready()
-    assert joiner.join(wiped.folder, others).data["snapshot"]
+    if command == "join":
+        assert joiner.join(wiped.folder, others).data["snapshot"]
+    else:
+        net.cli("--data-dir", wiped.folder, "db", "wipe", "--yes", expect=0)
     wiped.start()
     wait_until("the transaction is finalised", 60,
                lambda: others[0].cli("tx", "show", tx).code == 0)
