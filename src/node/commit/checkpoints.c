@@ -86,7 +86,8 @@ struct checkpoints_state {
 	struct waiter waiters[WAITERS_MAX];
 	size_t waiters_added;
 	struct lost_votes lost_votes;
-	size_t turn; /* whose it is to be asked */
+	size_t turn;   /* whose it is to be asked */
+	size_t passes; /* over all missing certificates */
 	uint64_t rests_until_ms;
 	uint64_t rest_ms;     /* the last one, unless something came since */
 	uint64_t first_own;   /* computed since the start; 0: none yet */
@@ -793,8 +794,10 @@ static void want_next(struct node *n)
 		want(n, c->wanted.height);
 		return;
 	}
-	/* So that each is asked of others than the last time. */
-	c->turn++;
+	/* Each pass continues with the peers after those of the previous one. A
+	 * running count would skip some for good, if a pass advanced it by a
+	 * multiple of the number of peers. */
+	c->turn = ++c->passes * ASK_PEERS;
 	c->rest_ms = 2 * c->rest_ms + ASK_AFTER_MS;
 	if (last == 0 || c->rest_ms > REST_MS)
 		c->rest_ms = REST_MS;
