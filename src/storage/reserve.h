@@ -1,6 +1,7 @@
 /* The reserve file: disk space that a node sets aside for the day on which its
- * disk is full. Only `db compact` releases the space. A start does not, because
- * a supervisor's restarts would use it up before an operator arrives.
+ * disk is full. Only `db compact` and `db wipe` release the space. A start does
+ * not, because a supervisor's restarts would use it up before an operator
+ * arrives.
  *
  * The file has the length 0 and allocated blocks, so copies of the directory do
  * not grow. It is in the data directory, or in db/ if that is on another disk.

@@ -14,6 +14,7 @@
 #include "db/snapshot_file.h"
 #include "statesync/own_batches.h"
 #include "storage/datadir.h"
+#include "storage/reserve.h"
 #include "storage/store_wipe.h"
 
 #include <dirent.h>
@@ -130,18 +131,30 @@ static enum err plan_start(const char *dir, bool full, struct err_text *text)
 	return e || full ? e : file_make_folder(path, dir, JOIN_FOLDER, text);
 }
 
-/* An error must not stop the wipe, which is the remedy for a damaged store. */
-static enum err save_batches(const struct cli *cli)
+/* An error must not stop the wipe, which is the remedy for a damaged store and
+ * for a full disk. */
+static void save_batches(const struct cli *cli)
 {
 	struct signlog_identity own;
-	struct err_text unused;
-	const enum err e = data_dir_identity(cli, &own, &unused);
+	const struct batch_owner owner = {cli->data_dir, &own.genesis,
+					  &own.key};
+	struct err_text text = {""};
 
-	return e ? e
-		 : own_batches_save(&(struct batch_owner){cli->data_dir,
-							  &own.genesis,
-							  &own.key},
-				    &unused);
+	if (data_dir_identity(cli, &own, &text))
+		return;
+
+	enum err e = own_batches_save(&owner, &text);
+
+	if (e == ERR_DISK_FULL && reserve_release(cli->data_dir) > 0) {
+		cli_note(cli, "the disk is full: released the reserve");
+		e = own_batches_save(&owner, &text);
+	}
+	if (e)
+		cli_note(cli,
+			 "cannot save pending transactions (%s); if this node "
+			 "has accepted any as a validator, their senders must "
+			 "submit them again",
+			 error_name(e));
 }
 
 /* The order matters after a crash. The mode of the next start is recorded
@@ -160,7 +173,7 @@ static enum err wipe(const struct cli *cli, bool full, const char *kept,
 	if (!e && kept[0])
 		e = keep_data(dir, db, kept, text);
 	if (!e) {
-		(void)save_batches(cli);
+		save_batches(cli);
 		unmade = plan_start(dir, full, text);
 	}
 	/* If the disk is full, retry after the deletion has freed space. */

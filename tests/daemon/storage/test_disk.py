@@ -219,12 +219,38 @@ def test_reserve_lets_a_full_disk_compact_and_start(context):
         disk.resize(32)
         node.start()
         node.stop()
-        disk.fill()
         own("db", "wipe", "--yes")
+        disk.fill()
         assert "db compact" in own("config", "check", expect=6).data["error"]["message"]
         done = own("db", "compact")
         assert "released the reserve" in done.err and done.data["set_aside"], done.err
         own("config", "check")
+    finally:
+        net.down()
+        disk.unmount()
+
+
+@pytest.mark.root
+def test_a_wipe_on_a_full_disk_keeps_an_accepted_transaction(context):
+    """The other validator is down, so only this store has the transaction."""
+    net = context.network(validators=2)
+    peer, node = net.nodes
+    node.stop()
+    remove_sockets(node.folder)
+    disk = SmallDisk(node.folder, 16)
+    try:
+        node.start()
+        peer.stop()
+        tx = node.cli("members", "name", "Kept", "--as", "alice_whale", "--wait", "accepted",
+                      expect=0).data["tx"]
+        node.stop()
+        disk.fill()
+        assert "cannot save" not in at(net, node.folder)("db", "wipe", "--full", "--yes").err
+        disk.resize(32)
+        peer.start(ready=False)
+        node.start()
+        wait_until("the transaction is finalised", 60,
+                   lambda: peer.cli("tx", "show", tx).code == 0)
     finally:
         net.down()
         disk.unmount()
