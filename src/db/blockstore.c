@@ -211,16 +211,52 @@ void blockstore_put_unfinished(struct store_batch *to,
 	blockstore_put(to, &key, "", 0);
 }
 
-enum err blockstore_get_unfinished(struct store *s, struct bytes mark,
-				   uint8_t **raw, size_t *size)
-{
-	struct store_key key = {.size = mark.size};
-	struct writer w;
+struct unfinished_scan {
+	struct store *store;
+	blockstore_visit_batch *visit;
+	void *context;
+	enum err error;
+	struct err_text *text;
+};
 
-	writer_init(&w, key.data, sizeof(key.data));
-	write_u8(&w, 'b');
-	write_bytes(&w, mark.data + 1, mark.size - 1);
-	return w.bad ? ERR_NOT_FOUND : blockstore_get(s, &key, raw, size);
+static bool visit_unfinished(void *context, struct bytes mark,
+			     struct bytes value)
+{
+	struct unfinished_scan *scan = context;
+	struct batch_ref ref;
+	struct reader r;
+	uint8_t *raw = NULL;
+	size_t size = 0;
+
+	(void)value;
+	reader_init(&r, mark.data + 1, mark.size - 1);
+	ref.origin = read_u32(&r);
+	ref.sequence = read_u64(&r);
+	read_copy(&r, ref.digest.b, HASH_BYTES);
+
+	const struct store_key key = key_batch(&ref);
+	const enum err e = store_get(scan->store, &raw, &size, key.data,
+				     key.size, scan->text);
+
+	if (e && e != ERR_NOT_FOUND) {
+		scan->error = e;
+		return false;
+	}
+	scan->visit(scan->context, &ref, (struct bytes){raw, size});
+	free(raw);
+	return true;
+}
+
+enum err blockstore_each_unfinished(struct store *s,
+				    blockstore_visit_batch *visit,
+				    void *context, struct err_text *text)
+{
+	struct unfinished_scan scan = {s, visit, context, ERR_OK, text};
+	const enum err e = store_scan(
+		s, (struct bytes){(const uint8_t *)"u", 1},
+		(struct bytes){NULL, 0}, 0, visit_unfinished, &scan, text);
+
+	return e ? e : scan.error;
 }
 
 enum err blockstore_look(struct store *s, const struct store_key *key)

@@ -108,10 +108,14 @@ void blockstore_put_batch(struct store_batch *to, const struct batch_ref *ref,
 /* The same, with the mark that it is not final yet. */
 void blockstore_put_unfinished(struct store_batch *to,
 			       const struct batch_ref *ref, struct bytes raw);
-/* Read the batch whose mark has the key `mark`. Errors: those of
- * blockstore_get. */
-enum err blockstore_get_unfinished(struct store *s, struct bytes mark,
-				   uint8_t **raw, size_t *size) MUST_USE;
+/* `raw` is borrowed, and empty if only the mark is stored. */
+typedef void blockstore_visit_batch(void *context, const struct batch_ref *ref,
+				    struct bytes raw);
+/* Visit each batch that has that mark. Errors: those of store_scan. */
+enum err blockstore_each_unfinished(struct store *s,
+				    blockstore_visit_batch *visit,
+				    void *context,
+				    struct err_text *text) MUST_USE;
 /* Without reading half a megabyte to know. */
 bool blockstore_has_batch(struct store *s, const struct batch_ref *ref);
 

@@ -430,52 +430,47 @@ struct restoring {
 	struct store_batch invalid; /* deletes the invalid batches */
 };
 
-/* Delete the batch with the key `u origin sequence digest` completely. If its
- * contents stayed in the store, it would count as finalised, and this node
- * would vote for a block that lists it. */
-static void delete_invalid(struct restoring *restoring, struct bytes key)
+static struct batch_owner owner_of(const struct node *n)
 {
-	struct batch_ref ref;
-	struct reader r;
-
-	reader_init(&r, key.data + 1, key.size - 1);
-	ref.origin = read_u32(&r);
-	ref.sequence = read_u64(&r);
-	read_copy(&r, ref.digest.b, HASH_BYTES);
-	blockstore_delete_batch(&restoring->invalid, &ref);
+	return (struct batch_owner){n->config->data_dir, &n->genesis_hash,
+				    secret_key_public(n->key)};
 }
 
-static bool restore_batch(void *context, struct bytes key, struct bytes value)
+/* No block can list the batch now. If it is this node's own, it may be the only
+ * copy of accepted transactions, and stays until they are decided or expire. */
+static void restore_unlistable(struct restoring *restoring,
+			       const struct batch_ref *ref, struct bytes raw)
+{
+	struct node *n = restoring->n;
+	const struct batch_owner owner = owner_of(n);
+	const struct store_key mark = key_unfinished(ref);
+
+	if (own_batches_is_pending(&owner, n->ledger, raw))
+		txpool_restore(n->txpool, raw);
+	else /* The contents stay, because the origin may return. */
+		store_batch_delete(&restoring->job->changes, mark.data,
+				   mark.size);
+}
+
+static void restore_batch(void *context, const struct batch_ref *ref,
+			  struct bytes raw)
 {
 	struct restoring *restoring = context;
-	struct node *n = restoring->n;
-	struct err_text text = {""};
-	uint8_t *raw;
-	size_t size;
+	struct err_text text = {"its contents are missing"};
+	const enum err e =
+		raw.size > 0
+			? batchpool_restore(restoring->n->batches, raw, &text)
+			: ERR_NOT_FOUND;
 
-	(void)value;
-	if (blockstore_get_unfinished(n->store, key, &raw, &size) != ERR_OK) {
-		raw = NULL;
-		err_set(&text, ERR_NOT_FOUND, "its contents are missing");
-	} else {
-		enum err e;
-
-		seal_return(n, (struct bytes){raw, size});
-		e = batchpool_restore(n->batches, (struct bytes){raw, size},
-				      &text);
-		if (e == ERR_OK) {
-			free(raw);
-			return true;
-		}
-		/* Only verified contents may stay, even if the origin does not
-		 * validate now: it keeps its number when it returns. */
-		if (e != ERR_NOT_VALIDATOR)
-			delete_invalid(restoring, key);
+	if (e == ERR_NOT_VALIDATOR) {
+		restore_unlistable(restoring, ref, raw);
+	} else if (e) {
+		/* Contents without their mark would count as finalised, and
+		 * this node would vote for a block that lists them. */
+		blockstore_delete_batch(&restoring->invalid, ref);
+		log_warn(NODE, "discarding a stored transaction batch: %s",
+			 text.text);
 	}
-	log_warn(NODE, "discarding a stored transaction batch: %s", text.text);
-	store_batch_delete(&restoring->job->changes, key.data, key.size);
-	free(raw);
-	return true;
 }
 
 static bool is_over(const struct node *n, const struct block_header *h)
@@ -526,16 +521,17 @@ static enum err resume_work(struct node *n, struct err_text *text)
 
 	n->phase = NODE_RESUMING;
 	store_batch_init(&r.invalid);
-	e = store_scan(n->store, (struct bytes){(const uint8_t *)"u", 1},
-		       nothing, 0, restore_batch, &r, text);
+	e = blockstore_each_unfinished(n->store, restore_batch, &r, text);
+	e = advise(e, text, NODE_RENEW_STORE);
 	/* Invalid batches must be gone before the first proposal arrives. The
 	 * writer thread is idle until the event loop runs. */
 	if (e == ERR_OK && r.invalid.count > 0)
 		e = store_write(n->store, invalid, 1, true, text);
 	store_batch_fini(&r.invalid);
-	if (node_is_validator(n))
-		batchpool_each_of(n->batches, n->epoch.origin, restore_own_txs,
-				  n->txpool);
+	/* So far, the pool has only the transactions of unlistable batches. */
+	txpool_forget_batches(n->txpool, 0);
+	batchpool_each_of(n->batches, n->epoch.origin, restore_own_txs,
+			  n->txpool);
 	if (e == ERR_OK)
 		e = store_scan(n->store,
 			       (struct bytes){(const uint8_t *)"c", 1}, nothing,
@@ -806,13 +802,12 @@ static enum err load_data(struct node *n, struct err_text *text)
 				  text);
 	if (e == ERR_OK)
 		e = writeahead_restore(n, text);
-	if (e == ERR_OK)
-		e = own_batches_restore(
-			&(struct batch_owner){n->config->data_dir,
-					      &n->genesis_hash,
-					      secret_key_public(n->key)},
-			n->store, n->ledger, text);
-	return e;
+	if (e != ERR_OK)
+		return e;
+
+	const struct batch_owner owner = owner_of(n);
+
+	return own_batches_restore(&owner, n->store, n->ledger, text);
 }
 
 /* A module may read the store and arm timers here, but must start no work. */

@@ -149,7 +149,7 @@ enum err install(struct join_peers *s, const struct snapshot_file *file,
 	const struct batch_owner owner = {dir, &s->order->genesis_hash,
 					  s->order->node};
 	char path[FILE_PATH_BYTES];
-	enum err e = owner.key ? own_batches_save(&owner, text) : ERR_OK;
+	enum err e = own_batches_save(&owner, text);
 
 	store_batch_init(&in.batch);
 	if (!e)

@@ -40,7 +40,7 @@ struct join_order {
 	const struct genesis *genesis;
 	struct hash genesis_hash;
 	const struct secret_key *key; /* shown to peers */
-	/* The node's ID, whose batches are kept; NULL if it has signed none. */
+	/* The node's ID, whose batches are kept. */
 	const struct public_key *node;
 	const char *const *peers; /* PUBKEY@HOST:PORT; more are discovered */
 	size_t peer_count;

@@ -33,11 +33,9 @@ static bool parse_own(struct batch *out, struct batch_ref *ref,
 
 struct saving {
 	const struct batch_owner *owner;
-	struct store *store;
 	struct arena arena;
 	uint8_t *data;
 	size_t size, capacity;
-	enum err error;
 };
 
 static void append(struct saving *s, struct bytes raw)
@@ -54,43 +52,32 @@ static void append(struct saving *s, struct bytes raw)
 	s->size += size;
 }
 
-static bool append_if_own(void *context, struct bytes key, struct bytes value)
+static void append_if_own(void *context, const struct batch_ref *stored,
+			  struct bytes raw)
 {
 	struct saving *s = context;
 	struct batch_ref ref;
 	struct batch batch;
-	uint8_t *raw;
-	size_t size;
-	const enum err e =
-		blockstore_get_unfinished(s->store, key, &raw, &size);
 
-	(void)value;
-	if (e) {
-		s->error = e == ERR_NOT_FOUND ? ERR_OK : e;
-		return s->error == ERR_OK;
-	}
-	if (parse_own(&batch, &ref, &s->arena, s->owner,
-		      (struct bytes){raw, size}))
-		append(s, batch.raw);
-	free(raw);
-	return true;
+	(void)stored;
+	if (parse_own(&batch, &ref, &s->arena, s->owner, raw))
+		append(s, raw);
 }
 
 static enum err collect(struct saving *s, const char *db, struct err_text *text)
 {
-	enum err e = store_open(&s->store, db, text);
+	struct store *store = NULL;
+	enum err e = store_open(&store, db, text);
 
-	if (!e)
-		e = store_scan(
-			s->store, (struct bytes){(const uint8_t *)"u", 1},
-			(struct bytes){NULL, 0}, 0, append_if_own, s, text);
-	store_close(&s->store);
-	if (!e && s->error)
-		return err_set(text, s->error,
-			       "cannot read a transaction batch in %.150s; "
-			       "\"bcai-gov db wipe\" continues without it",
-			       db);
-	return e;
+	if (e)
+		return e;
+	e = blockstore_each_unfinished(store, append_if_own, s, NULL);
+	store_close(&store);
+	return e ? err_set(text, e,
+			   "cannot read a transaction batch in %.150s; "
+			   "\"bcai-gov db wipe\" continues without it",
+			   db)
+		 : ERR_OK;
 }
 
 enum err own_batches_save(const struct batch_owner *owner,
@@ -144,6 +131,22 @@ static bool is_all_spent(const struct batch *batch, const struct hash *genesis,
 	}
 	arena_fini(&arena);
 	return spent;
+}
+
+bool own_batches_is_pending(const struct batch_owner *owner,
+			    const struct ledger *ledger, struct bytes raw)
+{
+	struct batch_ref ref;
+	struct batch batch;
+	struct arena arena;
+
+	arena_init(&arena, CODEC_BATCH_ARENA_BYTES);
+
+	const bool is_pending = parse_own(&batch, &ref, &arena, owner, raw) &&
+				!is_all_spent(&batch, owner->genesis, ledger);
+
+	arena_fini(&arena);
+	return is_pending;
 }
 
 static enum err put_missing(const struct batch_owner *owner,

@@ -15,13 +15,16 @@ struct batch_owner {
 	const struct public_key *key;
 };
 
+/* Whether the owner has signed the batch, and one of its transactions is
+ * neither expired nor a replay in `ledger`. */
+bool own_batches_is_pending(const struct batch_owner *owner,
+			    const struct ledger *ledger, struct bytes raw);
 /* Copy the batches from the store, if one exists, to the file. The store must
  * be closed. */
 enum err own_batches_save(const struct batch_owner *owner,
 			  struct err_text *text) MUST_USE;
-/* Move the batches from the file, if it exists, to the store, except those
- * whose transactions are all expired or replays in `ledger`. Call before the
- * writer starts. */
+/* Move the batches from the file, if it exists, to the store, if they are
+ * pending. Call before the writer starts. */
 enum err own_batches_restore(const struct batch_owner *owner,
 			     struct store *store, const struct ledger *ledger,
 			     struct err_text *text) MUST_USE;

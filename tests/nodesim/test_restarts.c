@@ -123,6 +123,38 @@ DIRECTED_TEST(an_archive_gets_the_last_certificate_before_a_long_halt)
 	EXPECT(AWAIT(commit_base(hosts[1].node) > 0, LIVENESS_LIMIT));
 }
 
+static const struct host *only_source;
+
+static bool withholds_certificates_of_others(const struct host *from,
+					     const struct host *to,
+					     uint8_t kind)
+{
+	return to == hosts && kind == WIRE_CHECKPOINT && from != only_source;
+}
+
+/* One pass over the missing certificates asks only three of the four peers. The
+ * last checkpoint is requested in another way, so a later one follows. */
+DIRECTED_TEST(a_missing_certificate_is_requested_from_every_peer)
+{
+	plan();
+	world_set("consensus.heartbeat_ms", 0);
+	start();
+	host_kill(&hosts[NODES - 1]);
+	for (unsigned i = 1; i < NODES - 1; i++) {
+		task_sleep(MINUTE);
+		network.drops = withholds_checkpoints;
+		finalise(&hosts[1], 1);
+		task_sleep(10 * SECOND);
+		only_source = NULL;
+		network.drops = withholds_certificates_of_others;
+		finalise(&hosts[1], 1);
+		task_sleep(10 * SECOND);
+		restart(hosts);
+		only_source = &hosts[i];
+		liveness_check_checkpoints();
+	}
+}
+
 static bool withholds_checkpoints_of_n2(const struct host *from,
 					const struct host *to, uint8_t kind)
 {
@@ -207,6 +239,39 @@ static bool drops_batches_of_n3(const struct host *from, const struct host *to,
 				uint8_t kind)
 {
 	return from == &hosts[3] && kind == WIRE_BATCH;
+}
+
+static bool drops_transactions_of_n3(const struct host *from,
+				     const struct host *to, uint8_t kind)
+{
+	return from == &hosts[3] &&
+	       (kind == WIRE_BATCH || kind == WIRE_TX_FORWARD);
+}
+
+/* After two epoch changes, no block can list the former validator's batch. */
+DIRECTED_TEST(a_former_validator_keeps_an_accepted_transaction)
+{
+	struct host *h = &hosts[3];
+
+	plan();
+	start();
+	host_kill(h);
+	leave(h);
+	leave(&hosts[2]);
+	network.drops = drops_transactions_of_n3;
+	host_start(h);
+	EXPECT(AWAIT(h->node, MINUTE));
+
+	const struct submission *s = have_accepted(h, HOUR);
+
+	EXPECT(AWAIT(h->node && h->node->voters.epoch == 2, MINUTE));
+	for (unsigned i = 0; i < 2; i++) {
+		task_sleep(3 * SECOND);
+		restart(h);
+	}
+	EXPECT(!s->height);
+	network.drops = NULL;
+	EXPECT(AWAIT(s->height, MINUTE));
 }
 
 static void prune_beyond(uint64_t height)

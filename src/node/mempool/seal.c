@@ -3,7 +3,6 @@
 #include "node/state.h"
 
 #include "node/mempool/seal.h"
-#include "base/arena.h"
 #include "base/clock.h"
 #include "net/outflow.h"
 #include "node/commit/commit.h"
@@ -267,20 +266,6 @@ void seal_tell(struct node *n, const struct public_key *peer)
 		batchpool_each_of(n->batches, n->epoch.origin, tell_one, &t);
 }
 
-void seal_return(struct node *n, struct bytes raw)
-{
-	struct arena arena;
-	struct batch batch;
-
-	arena_init(&arena, CODEC_BATCH_ARENA_BYTES);
-	if (batch_parse(&batch, &arena, raw, NULL) == ERR_OK &&
-	    batch.origin == n->epoch.origin && !node_is_validator(n)) {
-		for (uint32_t i = 0; i < batch.count; i++)
-			txpool_submit(n->txpool, batch.txs[i], false, 0, NULL);
-	}
-	arena_fini(&arena);
-}
-
 /* --- Opening --- */
 
 static bool take_sequence(void *context, struct bytes key, struct bytes value)
@@ -306,7 +291,7 @@ static enum err choose_sequence(struct node *n, struct err_text *text)
 
 	if (now < commit_durable_time_ms(n) * 1000)
 		now = commit_durable_time_ms(n) * 1000;
-	if (node_is_validator(n))
+	if (n->epoch.origin != EPOCH_NO_ORIGIN)
 		e = store_last(n->store, (struct bytes){key.data, key.size},
 			       take_sequence, &last, text);
 	n->seal.next_sequence = last >= now ? last + 1 : now;

@@ -29,9 +29,6 @@ struct seal_state {
  * sequence number. */
 enum err seal_open(struct node *n, struct err_text *text) MUST_USE;
 void seal_close(struct node *n);
-/* Return the transactions of a stored, unfinalised own batch to the mempool
- * when this node is no longer a validator. They are then forwarded. */
-void seal_return(struct node *n, struct bytes raw);
 /* Check whether to build a batch, after transactions became ready or capacity
  * became free. */
 void seal_consider(struct node *n);

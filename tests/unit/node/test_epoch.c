@@ -552,24 +552,6 @@ static void a_recovery_response_counts_in_its_epoch(void **state)
 	scene_free(s);
 }
 
-static void a_leaving_validator_forwards_pending_transactions(void **state)
-{
-	struct scene *s = scene_new(WEIGHTS, VOTERS, 0);
-	struct batch_ref ref;
-	struct bytes own = scene_batch(s, 1, &ref);
-	struct hash named;
-
-	(void)state;
-	seal_return(s->node, own);
-	assert_int_equal(txpool_count(s->node->txpool), 0);
-	name_next(s, &named);
-	assert_true(epoch_enter_next(s->node));
-	assert_false(node_is_validator(s->node));
-	seal_return(s->node, own);
-	assert_int_equal(txpool_count(s->node->txpool), 1);
-	scene_free(s);
-}
-
 /* Leaving the set does not make the votes signed before the epoch change
  * durable. */
 static void a_leaving_validator_sends_only_durable_votes(void **state)
@@ -851,8 +833,6 @@ TEST_SUITE(test_epoch)
 		cmocka_unit_test(a_key_is_found_by_its_index_in_any_epoch),
 		cmocka_unit_test(a_new_validators_request_waits_for_its_epoch),
 		cmocka_unit_test(a_recovery_response_counts_in_its_epoch),
-		cmocka_unit_test(
-			a_leaving_validator_forwards_pending_transactions),
 		cmocka_unit_test(a_leaving_validator_sends_only_durable_votes),
 		cmocka_unit_test(
 			a_corrupt_sign_log_is_reported_when_it_is_needed),

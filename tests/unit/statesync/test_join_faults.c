@@ -338,6 +338,7 @@ static struct join_order order_for(const char *dir)
 		.genesis = &world.genesis,
 		.genesis_hash = GENESIS,
 		.key = world.validator,
+		.node = secret_key_public(world.validator),
 		.patience_ms = PATIENCE_MS,
 		.teller = {NULL, ignore_note, check_progress}};
 }
