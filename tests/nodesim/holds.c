@@ -16,6 +16,13 @@ static struct {
 	} at_evidence[HOSTS];
 } accident;
 
+static unsigned with_undismissed_backups;
+
+void holds_expect_backups(unsigned members)
+{
+	with_undismissed_backups = members;
+}
+
 void holds_begin_accident(unsigned backed_up)
 {
 	holds_end_accident();
@@ -97,6 +104,11 @@ void holds_check_confirmation(const struct host *h, enum doubt evidence)
 {
 	if (evidence != DOUBT_CONFLICT && evidence != DOUBT_LATER_BACKUP)
 		return;
+	if (evidence == DOUBT_LATER_BACKUP &&
+	    (with_undismissed_backups & host_bit(h))) {
+		with_undismissed_backups &= ~host_bit(h);
+		return;
+	}
 	REQUIRE(accident.is_active,
 		"history: abandoned blocks or their backups have stopped %s",
 		h->name);

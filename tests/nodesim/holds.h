@@ -17,6 +17,10 @@ void holds_end_accident(void);
 /* The hosts that have received evidence of the accident. */
 unsigned holds_informed_hosts(void);
 
+/* A rollback has left the sign logs of these hosts in place, so nothing has
+ * dismissed their later backups. Each may need one confirmation for them. */
+void holds_expect_backups(unsigned members);
+
 /* The running host receives the list of backups, or sends a statement. */
 void holds_on_listing(void);
 void holds_on_statement(const struct statement *s);

@@ -311,7 +311,9 @@ void losses_roll_back(struct loss loss)
 		host_start(h);
 		task_sleep(sim_below(8 * SECOND));
 	}
+	holds_expect_backups(loss.forgotten);
 	check_outcome(source, source);
+	holds_expect_backups(0);
 	waive_lost_certificates(source, height);
 	if (loss.observers_return)
 		check_abandoned_history(loss.gone);

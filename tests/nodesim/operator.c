@@ -11,12 +11,14 @@
 #include "consensus/consensus.h"
 #include "node/state.h"
 #include "statesync/join.h"
+#include "statesync/own_batches.h"
 #include "storage/signlog.h"
 #include "storage/recovery_file.h"
 #include "storage/signed_epochs.h"
 #include "storage/store_wipe.h"
 #include "tests/nodesim/network.h"
 #include "tests/nodesim/oracle.h"
+#include "tests/nodesim/resume.h"
 #include "tests/nodesim/task.h"
 #include "tests/nodesim/world.h"
 
@@ -38,6 +40,7 @@ static struct saved_list {
 		unsigned bootstrap; /* stands for config.yaml */
 		bool has_keys;
 		uint64_t height;
+		unsigned unrecorded_rollbacks; /* before it was made */
 	} items[SAVED_MAX];
 	unsigned count;
 } backups[HOSTS], copies[HOSTS];
@@ -55,6 +58,7 @@ static struct saved *add_saved(struct saved_list *lists, const struct host *h,
 	snprintf(s->path, sizeof(s->path), "%s.%s%u", h->name, kind,
 		 list->count);
 	s->bootstrap = h->bootstrap;
+	s->unrecorded_rollbacks = oracle.unrecorded_rollbacks;
 	MUST(file_remove_tree(".", s->path, NULL));
 	sim_log("create %s", s->path);
 	return s;
@@ -110,10 +114,15 @@ void operator_check_db(struct host *h)
 
 void operator_wipe(struct host *h, bool is_full)
 {
+	const struct batch_owner owner = {h->name, &world.genesis_hash,
+					  host_key(h)};
+	struct err_text text = {""};
 	char path[FILE_PATH_BYTES];
 
 	sim_log("wipe %s%s", h->name, is_full ? " for a full sync" : "");
 	h->data_losses++;
+	if (own_batches_save(&owner, &text))
+		sim_log("cannot save the batches: %s", text.text);
 	MUST(join_end(h->name, NULL));
 	MUST(join_mark_full(h->name, is_full, NULL));
 	if (!is_full)
@@ -348,6 +357,8 @@ bool operator_return_to_copy(struct host *h)
 	MUST(rename(host_path(h, "keys/sign.log"), "sign.log"));
 	start_from(h, copy);
 	MUST(rename("sign.log", host_path(h, "keys/sign.log")));
+	if (copy->unrecorded_rollbacks < oracle.unrecorded_rollbacks)
+		resume_confirm_again(h);
 	return true;
 }
 

@@ -162,8 +162,12 @@ void wrap_ledger_block_end(struct ledger *l, struct ledger_update *up,
 	if (sim.host->is_forking)
 		return;
 	height = up->block.height;
-	if (begins_rollback(&up->block))
+	if (begins_rollback(&up->block)) {
 		abandon_blocks(height);
+		oracle.unrecorded_rollbacks +=
+			governance_protocol(ledger_governance(l), height) <
+			PROTOCOL_HISTORY_GAPS;
+	}
 	if (height > oracle.height)
 		record_block(l, up);
 	REQUIRE(hash_equal(&blocks[height].digest, &up->block.digest),

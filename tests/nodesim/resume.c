@@ -45,6 +45,26 @@ enum err wrap_recovery_file_replace_log(const char *dir,
 	return real_recovery_file_replace_log(dir, id, record, text);
 }
 
+static void *confirm_abandoned_backup(void *host)
+{
+	struct host *h = host;
+
+	for (;;) {
+		task_sleep(RESUME_PATIENCE);
+
+		const struct recovery_report report = resume_report(h);
+
+		if (report.evidence == DOUBT_LATER_BACKUP && !report.obstacle &&
+		    !operator_resume(h))
+			return NULL;
+	}
+}
+
+void resume_confirm_again(struct host *h)
+{
+	task_spawn(NULL, confirm_abandoned_backup, h);
+}
+
 static unsigned unattended;
 
 void resume_leave_unattended(unsigned members)

@@ -19,6 +19,10 @@ bool resume_network(enum recovery_risk accepted, const struct host *source);
  * logs. Checks that each waited for a confirmation if too few validators could
  * respond, and needed none if the validators with intact logs were a quorum. */
 bool resume_after_lost_logs(unsigned stale);
+/* The host has lost the files with its confirmation of a rollback that the
+ * ledger does not record. Whenever an abandoned backup stops it, its operator
+ * confirms again. */
+void resume_confirm_again(struct host *h);
 /* The operators of these nodes never confirm. */
 void resume_leave_unattended(unsigned members);
 

@@ -82,6 +82,19 @@ DIRECTED_TEST(abandoned_blocks_do_not_halt_an_unrecorded_rollback)
 	losses_roll_back((struct loss){.observers_return = true});
 }
 
+/* The copy has neither the local gap nor the dismissal of the backup. */
+DIRECTED_TEST(a_copy_from_before_an_unrecorded_rollback_needs_a_confirmation)
+{
+	start_with_storage(PROTOCOL_HISTORY_GAPS - 1, FOUNDERS);
+	losses_return_to_snapshots(BY_BACKUPS);
+	host_kill(hosts);
+	EXPECT(operator_return_to_copy(hosts));
+	host_start(hosts);
+	EXPECT(AWAIT(resume_report(hosts).evidence == DOUBT_LATER_BACKUP,
+		     MINUTE));
+	liveness_check_signing();
+}
+
 /* The first host returns to a snapshot that lacks blocks of its backup. */
 static void outdate_first_host(unsigned validators)
 {
