@@ -213,50 +213,44 @@ void blockstore_put_unfinished(struct store_batch *to,
 
 struct unfinished_scan {
 	struct store *store;
-	blockstore_visit_batch *visit;
+	blockstore_visit_unfinished *visit;
 	void *context;
-	enum err error;
-	struct err_text *text;
 };
 
 static bool visit_unfinished(void *context, struct bytes mark,
 			     struct bytes value)
 {
-	struct unfinished_scan *scan = context;
-	struct batch_ref ref;
+	const struct unfinished_scan *scan = context;
+	struct unfinished_batch b = {.mark = mark};
 	struct reader r;
 	uint8_t *raw = NULL;
-	size_t size = 0;
 
 	(void)value;
 	reader_init(&r, mark.data + 1, mark.size - 1);
-	ref.origin = read_u32(&r);
-	ref.sequence = read_u64(&r);
-	read_copy(&r, ref.digest.b, HASH_BYTES);
+	b.ref.origin = read_u32(&r);
+	b.ref.sequence = read_u64(&r);
+	read_copy(&r, b.ref.digest.b, HASH_BYTES);
 
-	const struct store_key key = key_batch(&ref);
-	const enum err e = store_get(scan->store, &raw, &size, key.data,
-				     key.size, scan->text);
+	const struct store_key key = key_batch(&b.ref);
 
-	if (e && e != ERR_NOT_FOUND) {
-		scan->error = e;
-		return false;
-	}
-	scan->visit(scan->context, &ref, (struct bytes){raw, size});
+	b.error = reader_done(&r)
+			  ? blockstore_get(scan->store, &key, &raw, &b.raw.size)
+			  : ERR_NOT_FOUND;
+	b.raw.data = raw;
+	scan->visit(scan->context, &b);
 	free(raw);
 	return true;
 }
 
 enum err blockstore_each_unfinished(struct store *s,
-				    blockstore_visit_batch *visit,
+				    blockstore_visit_unfinished *visit,
 				    void *context, struct err_text *text)
 {
-	struct unfinished_scan scan = {s, visit, context, ERR_OK, text};
-	const enum err e = store_scan(
-		s, (struct bytes){(const uint8_t *)"u", 1},
-		(struct bytes){NULL, 0}, 0, visit_unfinished, &scan, text);
+	struct unfinished_scan scan = {s, visit, context};
 
-	return e ? e : scan.error;
+	return store_scan(s, (struct bytes){(const uint8_t *)"u", 1},
+			  (struct bytes){NULL, 0}, 0, visit_unfinished, &scan,
+			  text);
 }
 
 enum err blockstore_look(struct store *s, const struct store_key *key)

@@ -108,12 +108,20 @@ void blockstore_put_batch(struct store_batch *to, const struct batch_ref *ref,
 /* The same, with the mark that it is not final yet. */
 void blockstore_put_unfinished(struct store_batch *to,
 			       const struct batch_ref *ref, struct bytes raw);
-/* `raw` is borrowed, and empty if only the mark is stored. */
-typedef void blockstore_visit_batch(void *context, const struct batch_ref *ref,
-				    struct bytes raw);
-/* Visit each batch that has that mark. Errors: those of store_scan. */
+
+/* The bytes are borrowed. */
+struct unfinished_batch {
+	struct bytes mark; /* its key `u` */
+	enum err error;	   /* of blockstore_get; only `mark` is valid then */
+	struct batch_ref ref;
+	struct bytes raw;
+};
+typedef void blockstore_visit_unfinished(void *context,
+					 const struct unfinished_batch *batch);
+/* Visit each batch that is marked as unfinalised. Errors: those of store_scan.
+ */
 enum err blockstore_each_unfinished(struct store *s,
-				    blockstore_visit_batch *visit,
+				    blockstore_visit_unfinished *visit,
 				    void *context,
 				    struct err_text *text) MUST_USE;
 /* Without reading half a megabyte to know. */

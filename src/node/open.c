@@ -436,41 +436,58 @@ static struct batch_owner owner_of(const struct node *n)
 				    secret_key_public(n->key)};
 }
 
-/* No block can list the batch now. If it is this node's own, it may be the only
- * copy of accepted transactions, and stays until they are decided or expire. */
-static void restore_unlistable(struct restoring *restoring,
-			       const struct batch_ref *ref, struct bytes raw)
+static void delete_mark(struct restoring *restoring,
+			const struct unfinished_batch *b)
+{
+	store_batch_delete(&restoring->job->changes, b->mark.data,
+			   b->mark.size);
+}
+
+/* The contents of a verified batch stay, even without its mark: a block may
+ * list it, and its origin keeps its number when it returns. */
+static void place_verified(struct restoring *restoring,
+			   const struct unfinished_batch *b, bool is_pooled)
 {
 	struct node *n = restoring->n;
 	const struct batch_owner owner = owner_of(n);
-	const struct store_key mark = key_unfinished(ref);
+	const enum batch_relation relation =
+		own_batches_classify(&owner, n->ledger, b->raw);
 
-	if (own_batches_is_pending(&owner, n->ledger, raw))
-		txpool_restore(n->txpool, raw);
-	else /* The contents stay, because the origin may return. */
-		store_batch_delete(&restoring->job->changes, mark.data,
-				   mark.size);
+	/* After a rollback, the origin number may belong to another key. */
+	if (is_pooled &&
+	    (relation == BATCH_FOREIGN || (relation == BATCH_OWN_PENDING &&
+					   b->ref.origin == n->epoch.origin)))
+		return;
+	if (is_pooled) {
+		batchpool_retire(n->batches, &b->ref.digest);
+		batchpool_stored(n->batches, &b->ref.digest);
+	}
+	/* This may be the only copy of accepted transactions, so it keeps its
+	 * mark until a later start finds them spent. */
+	if (relation == BATCH_OWN_PENDING)
+		txpool_restore(n->txpool, b->raw);
+	else
+		delete_mark(restoring, b);
 }
 
-static void restore_batch(void *context, const struct batch_ref *ref,
-			  struct bytes raw)
+static void restore_batch(void *context, const struct unfinished_batch *b)
 {
 	struct restoring *restoring = context;
 	struct err_text text = {"its contents are missing"};
-	const enum err e =
-		raw.size > 0
-			? batchpool_restore(restoring->n->batches, raw, &text)
-			: ERR_NOT_FOUND;
+	const enum err e = b->error ? b->error
+				    : batchpool_restore(restoring->n->batches,
+							b->raw, &text);
 
-	if (e == ERR_NOT_VALIDATOR) {
-		restore_unlistable(restoring, ref, raw);
-	} else if (e) {
-		/* Contents without their mark would count as finalised, and
-		 * this node would vote for a block that lists them. */
-		blockstore_delete_batch(&restoring->invalid, ref);
-		log_warn(NODE, "discarding a stored transaction batch: %s",
-			 text.text);
+	if (!e || e == ERR_NOT_VALIDATOR) {
+		place_verified(restoring, b, !e);
+		return;
 	}
+	/* Invalid contents without their mark would count as finalised, and
+	 * this node would vote for a block that lists them. */
+	if (!b->error)
+		blockstore_delete_batch(&restoring->invalid, &b->ref);
+	log_warn(NODE, "discarding a stored transaction batch: %s", text.text);
+	delete_mark(restoring, b);
 }
 
 static bool is_over(const struct node *n, const struct block_header *h)
@@ -522,13 +539,12 @@ static enum err resume_work(struct node *n, struct err_text *text)
 	n->phase = NODE_RESUMING;
 	store_batch_init(&r.invalid);
 	e = blockstore_each_unfinished(n->store, restore_batch, &r, text);
-	e = advise(e, text, NODE_RENEW_STORE);
 	/* Invalid batches must be gone before the first proposal arrives. The
 	 * writer thread is idle until the event loop runs. */
 	if (e == ERR_OK && r.invalid.count > 0)
 		e = store_write(n->store, invalid, 1, true, text);
 	store_batch_fini(&r.invalid);
-	/* So far, the pool has only the transactions of unlistable batches. */
+	/* No block can list the batches of the transactions pooled so far. */
 	txpool_forget_batches(n->txpool, 0);
 	batchpool_each_of(n->batches, n->epoch.origin, restore_own_txs,
 			  n->txpool);

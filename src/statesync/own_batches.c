@@ -36,6 +36,7 @@ struct saving {
 	struct arena arena;
 	uint8_t *data;
 	size_t size, capacity;
+	enum err error; /* of an unreadable batch */
 };
 
 static void append(struct saving *s, struct bytes raw)
@@ -52,16 +53,17 @@ static void append(struct saving *s, struct bytes raw)
 	s->size += size;
 }
 
-static void append_if_own(void *context, const struct batch_ref *stored,
-			  struct bytes raw)
+static void append_if_own(void *context, const struct unfinished_batch *stored)
 {
 	struct saving *s = context;
 	struct batch_ref ref;
 	struct batch batch;
 
-	(void)stored;
-	if (parse_own(&batch, &ref, &s->arena, s->owner, raw))
-		append(s, raw);
+	if (stored->error && stored->error != ERR_NOT_FOUND)
+		s->error = stored->error;
+	if (!stored->error &&
+	    parse_own(&batch, &ref, &s->arena, s->owner, stored->raw))
+		append(s, stored->raw);
 }
 
 static enum err collect(struct saving *s, const char *db, struct err_text *text)
@@ -69,15 +71,10 @@ static enum err collect(struct saving *s, const char *db, struct err_text *text)
 	struct store *store = NULL;
 	enum err e = store_open(&store, db, text);
 
-	if (e)
-		return e;
-	e = blockstore_each_unfinished(store, append_if_own, s, NULL);
+	if (!e)
+		e = blockstore_each_unfinished(store, append_if_own, s, text);
 	store_close(&store);
-	return e ? err_set(text, e,
-			   "cannot read a transaction batch in %.150s; "
-			   "\"bcai-gov db wipe\" continues without it",
-			   db)
-		 : ERR_OK;
+	return e;
 }
 
 enum err own_batches_save(const struct batch_owner *owner,
@@ -97,6 +94,11 @@ enum err own_batches_save(const struct batch_owner *owner,
 
 	if (!e && s.size > 0)
 		e = file_replace(path, s.data, s.size, 0640, text);
+	if (!e && s.error)
+		e = err_set(text, s.error,
+			    "cannot read a transaction batch in %.150s; "
+			    "\"bcai-gov db wipe\" continues without it",
+			    db);
 	arena_fini(&s.arena);
 	free(s.data);
 	return e;
@@ -133,20 +135,22 @@ static bool is_all_spent(const struct batch *batch, const struct hash *genesis,
 	return spent;
 }
 
-bool own_batches_is_pending(const struct batch_owner *owner,
-			    const struct ledger *ledger, struct bytes raw)
+enum batch_relation own_batches_classify(const struct batch_owner *owner,
+					 const struct ledger *ledger,
+					 struct bytes raw)
 {
+	enum batch_relation relation = BATCH_FOREIGN;
 	struct batch_ref ref;
 	struct batch batch;
 	struct arena arena;
 
 	arena_init(&arena, CODEC_BATCH_ARENA_BYTES);
-
-	const bool is_pending = parse_own(&batch, &ref, &arena, owner, raw) &&
-				!is_all_spent(&batch, owner->genesis, ledger);
-
+	if (parse_own(&batch, &ref, &arena, owner, raw))
+		relation = is_all_spent(&batch, owner->genesis, ledger)
+				   ? BATCH_OWN_SPENT
+				   : BATCH_OWN_PENDING;
 	arena_fini(&arena);
-	return is_pending;
+	return relation;
 }
 
 static enum err put_missing(const struct batch_owner *owner,

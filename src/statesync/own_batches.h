@@ -15,16 +15,21 @@ struct batch_owner {
 	const struct public_key *key;
 };
 
-/* Whether the owner has signed the batch, and one of its transactions is
- * neither expired nor a replay in `ledger`. */
-bool own_batches_is_pending(const struct batch_owner *owner,
-			    const struct ledger *ledger, struct bytes raw);
+enum batch_relation {
+	BATCH_FOREIGN, /* the owner has not signed it */
+	BATCH_OWN_PENDING,
+	BATCH_OWN_SPENT, /* each transaction is expired or a replay */
+};
+
+enum batch_relation own_batches_classify(const struct batch_owner *owner,
+					 const struct ledger *ledger,
+					 struct bytes raw);
 /* Copy the batches from the store, if one exists, to the file. The store must
- * be closed. */
+ * be closed. If a batch is unreadable, the others are still copied. */
 enum err own_batches_save(const struct batch_owner *owner,
 			  struct err_text *text) MUST_USE;
-/* Move the batches from the file, if it exists, to the store, if they are
- * pending. Call before the writer starts. */
+/* Move the pending batches from the file, if it exists, to the store. Call
+ * before the writer starts. */
 enum err own_batches_restore(const struct batch_owner *owner,
 			     struct store *store, const struct ledger *ledger,
 			     struct err_text *text) MUST_USE;

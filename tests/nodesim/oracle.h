@@ -26,7 +26,7 @@ struct oracle {
 		uint64_t height;	    /* of the first lost block, or 0 */
 		uint64_t from_ms, until_ms; /* of the first and the last */
 	} lost;
-	/* Those under a protocol version whose ledger records no gap. */
+	/* Rollbacks under a protocol version whose ledger records no gap. */
 	unsigned unrecorded_rollbacks;
 };
 extern struct oracle oracle;

@@ -49,15 +49,14 @@ static void *confirm_abandoned_backup(void *host)
 {
 	struct host *h = host;
 
-	for (;;) {
-		task_sleep(RESUME_PATIENCE);
-
+	while (!AWAIT(oracle.may_lose_from > 0, RESUME_PATIENCE)) {
 		const struct recovery_report report = resume_report(h);
 
 		if (report.evidence == DOUBT_LATER_BACKUP && !report.obstacle &&
 		    !operator_resume(h))
-			return NULL;
+			break;
 	}
+	return NULL;
 }
 
 void resume_confirm_again(struct host *h)

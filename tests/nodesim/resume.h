@@ -20,8 +20,8 @@ bool resume_network(enum recovery_risk accepted, const struct host *source);
  * respond, and needed none if the validators with intact logs were a quorum. */
 bool resume_after_lost_logs(unsigned stale);
 /* The host has lost the files with its confirmation of a rollback that the
- * ledger does not record. Whenever an abandoned backup stops it, its operator
- * confirms again. */
+ * ledger does not record. If an abandoned backup stops it before the next loss,
+ * its operator confirms once more. */
 void resume_confirm_again(struct host *h);
 /* The operators of these nodes never confirm. */
 void resume_leave_unattended(unsigned members);

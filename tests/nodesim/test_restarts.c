@@ -241,39 +241,6 @@ static bool drops_batches_of_n3(const struct host *from, const struct host *to,
 	return from == &hosts[3] && kind == WIRE_BATCH;
 }
 
-static bool drops_transactions_of_n3(const struct host *from,
-				     const struct host *to, uint8_t kind)
-{
-	return from == &hosts[3] &&
-	       (kind == WIRE_BATCH || kind == WIRE_TX_FORWARD);
-}
-
-/* After two epoch changes, no block can list the former validator's batch. */
-DIRECTED_TEST(a_former_validator_keeps_an_accepted_transaction)
-{
-	struct host *h = &hosts[3];
-
-	plan();
-	start();
-	host_kill(h);
-	leave(h);
-	leave(&hosts[2]);
-	network.drops = drops_transactions_of_n3;
-	host_start(h);
-	EXPECT(AWAIT(h->node, MINUTE));
-
-	const struct submission *s = have_accepted(h, HOUR);
-
-	EXPECT(AWAIT(h->node && h->node->voters.epoch == 2, MINUTE));
-	for (unsigned i = 0; i < 2; i++) {
-		task_sleep(3 * SECOND);
-		restart(h);
-	}
-	EXPECT(!s->height);
-	network.drops = NULL;
-	EXPECT(AWAIT(s->height, MINUTE));
-}
-
 static void prune_beyond(uint64_t height)
 {
 	EACH_NODE (peer) {
@@ -302,6 +269,69 @@ static void start_pruning(void)
 	EACH_NODE (h)
 		host_configure(h, "keep", "10s");
 	start();
+}
+
+static bool drops_transactions_of_n3(const struct host *from,
+				     const struct host *to, uint8_t kind)
+{
+	return from == &hosts[3] &&
+	       (kind == WIRE_BATCH || kind == WIRE_TX_FORWARD);
+}
+
+/* After two epoch changes, no block can list the former validator's batch. */
+DIRECTED_TEST(a_former_validator_keeps_an_accepted_transaction)
+{
+	struct host *h = &hosts[3];
+
+	plan();
+	host_configure(h, "keep", "10s");
+	start();
+	host_kill(h);
+	leave(h);
+	leave(&hosts[2]);
+	network.drops = drops_transactions_of_n3;
+	host_start(h);
+	EXPECT(AWAIT(h->node, MINUTE));
+
+	const struct submission *s = have_accepted(h, HOUR);
+
+	EXPECT(AWAIT(h->node && h->node->voters.epoch == 2, MINUTE));
+	for (unsigned restarts = 0; restarts < 2; restarts++) {
+		const uint64_t height = oracle.height;
+
+		for (unsigned i = 0; i < 25; i++) {
+			finalise(hosts, 1);
+			task_sleep(10 * SECOND);
+		}
+		EXPECT(commit_base(h->node) > height);
+		restart(h);
+	}
+	EXPECT(!s->height);
+	network.drops = NULL;
+	EXPECT(AWAIT(s->height, MINUTE));
+}
+
+/* Another validator's batch has finalised the only transaction. */
+DIRECTED_TEST(a_start_does_not_propose_a_spent_batch)
+{
+	struct host *h = &hosts[3];
+
+	plan();
+	start();
+	network.drops = drops_batches_of_n3;
+
+	const struct submission *s = have_accepted(h, HOUR);
+	struct submission copy = *s;
+
+	copy.host = hosts;
+	clients_repeat(&copy);
+	EXPECT(AWAIT(s->height && commit_durable_height(h->node) >= s->height,
+		     MINUTE));
+	restart(h);
+	network.drops = NULL;
+	EXPECT(AWAIT(h->node, MINUTE));
+	finalise(h, 8);
+	EXPECT(!s->was_skipped);
 }
 
 DIRECTED_TEST(state_sync_keeps_an_accepted_transaction)

@@ -140,20 +140,22 @@ static void save_batches(const struct cli *cli)
 					  &own.key};
 	struct err_text text = {""};
 
-	if (data_dir_identity(cli, &own, &text))
+	if (!file_is_there(cli->data_dir, "db/CURRENT"))
 		return;
 
-	enum err e = own_batches_save(&owner, &text);
+	enum err e = data_dir_identity(cli, &own, &text);
 
+	if (!e)
+		e = own_batches_save(&owner, &text);
 	if (e == ERR_DISK_FULL && reserve_release(cli->data_dir) > 0) {
 		cli_note(cli, "the disk is full: released the reserve");
 		e = own_batches_save(&owner, &text);
 	}
 	if (e)
 		cli_note(cli,
-			 "cannot save pending transactions (%s); if this node "
-			 "has accepted any as a validator, their senders must "
-			 "submit them again",
+			 "cannot save all pending transactions (%s); if this "
+			 "node has accepted any as a validator, their senders "
+			 "must submit them again",
 			 error_name(e));
 }
 
@@ -385,12 +387,15 @@ const struct cli_command COMMAND_DB_WIPE = {
 	.group = CLI_GROUP_DATA,
 	.arguments = "",
 	.doc = "Empty the database of a stopped node",
-	.details = "Moves all blocks and the state to db/" KEPT ", and the "
-		   "state snapshots to " SNAPSHOT_FOLDER "/" KEPT
-		   ", because they may be the only copy. The "
-		   "keys, the sign log and the configuration are kept. At its "
-		   "next start the node fetches the data from its peers. "
-		   "Requires confirmation, or --yes.",
+	.details =
+		"Moves all blocks and the state to db/" KEPT ", and the "
+		"state snapshots to " SNAPSHOT_FOLDER "/" KEPT
+		", because they may be the only copy. The "
+		"keys, the sign log and the configuration are kept, and so are "
+		"the transactions that a validator has accepted; on a full "
+		"disk, the reserve file is released to save them. At its "
+		"next start the node fetches the data from its peers. "
+		"Requires confirmation, or --yes.",
 	.options = DB_WIPE_OPTIONS,
 	.is_local = true,
 	.output = DB_WIPE_OUTPUT,

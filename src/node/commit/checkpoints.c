@@ -794,9 +794,9 @@ static void want_next(struct node *n)
 		want(n, c->wanted.height);
 		return;
 	}
-	/* Each pass continues with the peers after those of the previous one. A
-	 * running count would skip some for good, if a pass advanced it by a
-	 * multiple of the number of peers. */
+	/* Each pass continues after the peers of the previous pass. With a
+	 * running count, a pass whose length is a multiple of the number of
+	 * peers would always skip the same peers. */
 	c->turn = ++c->passes * ASK_PEERS;
 	c->rest_ms = 2 * c->rest_ms + ASK_AFTER_MS;
 	if (last == 0 || c->rest_ms > REST_MS)

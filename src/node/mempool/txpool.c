@@ -1076,8 +1076,8 @@ void txpool_pop(struct txpool *pool, uint64_t batch, uint64_t now_ms)
 	now_sent(pool, p, batch, now_ms);
 }
 
-/* The ledger's rules are not checked, because the batch goes into a block
- * whatever they return. */
+/* The ledger's rules are not checked, because the transaction was accepted, and
+ * the state may be older than it was then. */
 static void restore_tx(struct txpool *pool, struct bytes raw, uint64_t batch)
 {
 	const uint64_t now_ms = clock_mono_ms();

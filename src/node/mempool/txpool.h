@@ -130,7 +130,7 @@ void txpool_free(struct txpool **pool);
  * Ticket 0: nobody waits. */
 void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 		   uint64_t ticket, struct bucket *source);
-/* Add the transactions of a verified batch that this validator sealed before a
+/* Add the transactions of a verified batch that this node sealed before a
  * restart, so that their nonces count as pending again. */
 void txpool_restore(struct txpool *pool, struct bytes raw_batch);
 /* Hand new submissions to the workers, and spend about a millisecond answering

@@ -65,6 +65,17 @@ static void spare_listed(void *context, struct pooled_block *b)
 		prune_step_spare_batch(context, &b->refs[i].digest);
 }
 
+/* A former validator's own batch is not pooled, but may hold the only copy of
+ * accepted transactions. */
+static bool is_pending(const struct node *n, const struct batch_ref *ref)
+{
+	const struct store_key mark = key_unfinished(ref);
+
+	return batchpool_find(n->batches, &ref->digest) ||
+	       (ref->origin == n->epoch.origin && txpool_count(n->txpool) > 0 &&
+		blockstore_has(n->store, &mark));
+}
+
 /* This node may have voted for a block because the store had its batches. */
 static void delete_batches(struct node *n, struct prune_state *p)
 {
@@ -78,7 +89,7 @@ static void delete_batches(struct node *n, struct prune_state *p)
 	for (size_t i = s->batch_count; i-- > 0;) {
 		const struct batch_ref ref = s->batches[i];
 
-		if (batchpool_find(n->batches, &ref.digest))
+		if (is_pending(n, &ref))
 			prune_step_spare_batch(s, &ref.digest);
 		else
 			blockstore_delete_batch(&s->changes, &ref);

@@ -118,8 +118,8 @@ static void an_unusable_sign_log_stops_only_a_validator(void **state)
 	scene_free(s);
 }
 
-/* A node that no longer validates submits the transactions of its unfinished
- * batches again. */
+/* A node that no longer validates forwards the transactions of its unfinished
+ * batches, except those of an expired batch. */
 static void an_expired_batch_does_not_prevent_a_start(void **state)
 {
 	struct scene *s = scene_new(ALONE, 1, 0);
