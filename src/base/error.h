@@ -70,7 +70,7 @@
 	  "start the node with `bcai-govd --data-dir DIR` or `systemctl "      \
 	  "start "                                                             \
 	  "bcai-govd`; if it is running, check --data-dir or --socket, or "    \
-	  "wait until its state sync has ended")                               \
+	  "wait until its state sync has ended, which SIGTERM interrupts")     \
 	X(ROOT_DIVERGED, 107, "state_root_diverged",                           \
 	  "this node's state differs from the state that a quorum of "         \
 	  "validators signed",                                                 \

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/files.h"
+#include "base/log.h"
 #include "base/network_time.h"
 #include "base/protocol.h"
 #include "db/blockstore.h"
@@ -161,6 +162,7 @@ static enum err put_missing(const struct batch_owner *owner,
 	const struct store_batch *list[] = {&missing};
 	struct arena arena;
 	struct reader r;
+	bool is_whole = true;
 
 	store_batch_init(&missing);
 	arena_init(&arena, CODEC_BATCH_ARENA_BYTES);
@@ -170,11 +172,16 @@ static enum err put_missing(const struct batch_owner *owner,
 		struct batch_ref ref;
 		struct batch batch;
 
-		if (parse_own(&batch, &ref, &arena, owner, raw) &&
-		    !blockstore_has_batch(store, &ref) &&
-		    !is_all_spent(&batch, owner->genesis, ledger))
+		if (!parse_own(&batch, &ref, &arena, owner, raw))
+			is_whole = false;
+		else if (!blockstore_has_batch(store, &ref) &&
+			 !is_all_spent(&batch, owner->genesis, ledger))
 			blockstore_put_unfinished(&missing, &ref, raw);
 	}
+	if (!is_whole)
+		log_warn(NODE, SAVED_FILE
+			 " is damaged or from another key; some accepted "
+			 "transactions must be submitted again");
 
 	const enum err e = missing.count > 0
 				   ? store_write(store, list, 1, true, text)

@@ -133,16 +133,12 @@ static enum err plan_start(const char *dir, bool full, struct err_text *text)
 
 /* An error must not stop the wipe, which is the remedy for a damaged store and
  * for a full disk. */
-static void save_batches(const struct cli *cli)
+static void save_batches(const struct cli *cli, const char *kept)
 {
 	struct signlog_identity own;
 	const struct batch_owner owner = {cli->data_dir, &own.genesis,
 					  &own.key};
 	struct err_text text = {""};
-
-	if (!file_is_there(cli->data_dir, "db/CURRENT"))
-		return;
-
 	enum err e = data_dir_identity(cli, &own, &text);
 
 	if (!e)
@@ -153,10 +149,13 @@ static void save_batches(const struct cli *cli)
 	}
 	if (e)
 		cli_note(cli,
-			 "cannot save all pending transactions (%s); if this "
-			 "node has accepted any as a validator, their senders "
-			 "must submit them again",
-			 error_name(e));
+			 "cannot save all pending transactions: %s; any that "
+			 "this node has accepted as a validator must be "
+			 "submitted again%s",
+			 text.text,
+			 kept[0] ? ", unless you undo the wipe, remove the "
+				   "cause and wipe again"
+				 : "");
 }
 
 /* The order matters after a crash. The mode of the next start is recorded
@@ -174,10 +173,10 @@ static enum err wipe(const struct cli *cli, bool full, const char *kept,
 		e = join_look(&stage, dir, text);
 	if (!e && kept[0])
 		e = keep_data(dir, db, kept, text);
-	if (!e) {
-		save_batches(cli);
+	if (!e && store_exists(db))
+		save_batches(cli, kept);
+	if (!e)
 		unmade = plan_start(dir, full, text);
-	}
 	/* If the disk is full, retry after the deletion has freed space. */
 	if (unmade && unmade != ERR_DISK_FULL)
 		return unmade;

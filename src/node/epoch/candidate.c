@@ -162,6 +162,17 @@ static void note_hindrance(struct node *n, bool wanted)
 		log_warn(NODE, "OBSERVER: %s", why);
 }
 
+static const char *advice_after_leaving(const struct node *n)
+{
+	if (trustee_has_duty(n))
+		return "keep it running until the hidden votes end of which it "
+		       "is a trustee";
+	return txpool_count(n->txpool) > 0
+		       ? "keep it running until its mempool is empty, because "
+			 "it may have the only copy of those transactions"
+		       : "it can be stopped";
+}
+
 void candidate_turned(const struct node *n, bool observed)
 {
 	if (observed && node_is_validator(n))
@@ -170,10 +181,7 @@ void candidate_turned(const struct node *n, bool observed)
 		log_info(NODE,
 			 "this node has left the validator set and continues "
 			 "as an observer; %s",
-			 trustee_has_duty(n)
-				 ? "keep it running until the hidden votes end "
-				   "of which it is a trustee"
-				 : "it can be stopped");
+			 advice_after_leaving(n));
 }
 
 void candidate_look(struct node *n)
