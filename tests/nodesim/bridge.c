@@ -4,6 +4,7 @@
 #include "config/config.h"
 #include "crypto/keystore.h"
 #include "statesync/join.h"
+#include "tests/nodesim/clients.h"
 #include "tests/nodesim/endpoints.h"
 #include "tests/nodesim/evm_faults.h"
 #include "tests/nodesim/liveness.h"
@@ -264,11 +265,23 @@ static uint64_t prescribed_wait(void)
 	return end > now ? end - now : 0;
 }
 
+/* Under earlier protocol versions, the old signers can settle the anchor that
+ * was the new signers' key proof. An idle network then makes no other anchor,
+ * so the rotation waits for a transaction. */
+static void cause_anchor_if_awaited(uint64_t before)
+{
+	if (oracle.protocol < PROTOCOL_INHERITED_ANCHORS &&
+	    payments.chain.settled == payments.chain.next_nonce &&
+	    !AWAIT(progress() != before || prescribed_wait() > 0, 2 * MINUTE))
+		clients_probe(hosts);
+}
+
 void bridge_settle(void)
 {
 	while (!is_settled()) {
 		const uint64_t before = progress();
 
+		cause_anchor_if_awaited(before);
 		REQUIRE(AWAIT(progress() != before || prescribed_wait() > 0,
 			      PROGRESS_LIMIT),
 			"settlement: %" PRIu64 " of %" PRIu64
