@@ -14,6 +14,8 @@
 /* Backups with keys include this directory. */
 #define MARK_DIRECTORY "site-files"
 #define PRIVATE_MARK   MARK_DIRECTORY "/private"
+/* Not in that directory, because a restore does not bring back the flags. */
+#define OVERRIDE_MARK "started-private"
 /* A larger file has more than one account, and is not worth parsing. */
 #define SITE_GENESIS_BYTES_MAX 65536
 
@@ -109,6 +111,27 @@ enum err privacy_record(const struct config *config, const char *data_dir,
 {
 	return config_is_private(config) ? privacy_mark(data_dir, text)
 					 : ERR_OK;
+}
+
+enum err privacy_record_override(const struct config_set *set,
+				 struct err_text *text)
+{
+	const struct config *c = config_get(set);
+	char path[FILE_PATH_BYTES];
+
+	if (!config_is_private(c) || !config_is_overridden(set, "http.access"))
+		return file_remove_tree(c->data_dir, OVERRIDE_MARK, text);
+
+	const enum err e = file_path(path, c->data_dir, OVERRIDE_MARK);
+
+	return e || privacy_was_overridden(c->data_dir)
+		       ? e
+		       : file_replace(path, "", 0, 0640, text);
+}
+
+bool privacy_was_overridden(const char *data_dir)
+{
+	return file_is_there(data_dir, OVERRIDE_MARK);
 }
 
 static bool is_valid_yaml(const char *yaml)

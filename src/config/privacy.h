@@ -16,6 +16,12 @@ enum err privacy_mark(const char *data_dir, struct err_text *text) MUST_USE;
 /* The same, but only if `config` makes it private. */
 enum err privacy_record(const struct config *config, const char *data_dir,
 			struct err_text *text) MUST_USE;
+/* Record whether a flag or the environment has made the starting node private.
+ * Other programs see only its configuration file, which may say public. */
+enum err privacy_record_override(const struct config_set *set,
+				 struct err_text *text) MUST_USE;
+/* The answer that the last start has recorded. */
+bool privacy_was_overridden(const char *data_dir);
 /* Return `yaml` with the private defaults of `data_dir` appended, or NULL if it
  * does not rely on them or cannot be extended. The caller frees the result. */
 char *privacy_make_explicit(struct bytes yaml, const char *data_dir);

@@ -39,6 +39,7 @@ bool protected_is_node_entry(const char *name)
 					    "backed-up",
 					    "backed-up-keys",
 					    "clock-synchronised",
+					    "started-private",
 					    "backup-check.json",
 					    "backup-state.json",
 					    "backup.pass",

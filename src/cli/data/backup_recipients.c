@@ -24,6 +24,7 @@ bool backup_is_private(struct bytes yaml, const char *data_dir)
 				    strstr(text, "members");
 	const bool is_private =
 		may_be_private ||
+		(data_dir && privacy_was_overridden(data_dir)) ||
 		(data_dir && privacy_apply(set, data_dir, &unused)) ||
 		config_is_private(config_get(set));
 

@@ -172,6 +172,9 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	 "Result of the last \"backup rotate\" and its copy"},
 	{"site-files/", "Further files for backups with keys, such as the "
 			"credentials of backup_copy"},
+	{"started-private",
+	 "Mark that a flag or the environment made the last start private, so "
+	 "that backups are encrypted even if config.yaml says public"},
 	{"site-files/private",
 	 "Marker that makes http.access default to members, and "
 	 "strangers to refuse"},
