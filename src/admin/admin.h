@@ -763,7 +763,8 @@ struct admin_backend {
 				    const struct chain_batch_data *batch,
 				    bool is_proposed, struct err_text *text);
 	enum err (*balance)(void *ctx, struct json_t **out, uint64_t chain,
-			    const struct evm_address *token, uint64_t since_ms);
+			    const struct evm_address *token, uint64_t since_ms,
+			    bool is_local);
 	/* The same for the result of chain.account. */
 	enum err (*account)(void *ctx, struct json_t **out, uint64_t chain,
 			    const struct evm_address *address);

@@ -68,7 +68,7 @@ enum err mainchain_simulate_shared(struct mainchain *m, struct json_t **out,
 				   struct err_text *text) MUST_USE;
 enum err mainchain_balance(struct mainchain *m, struct json_t **out,
 			   uint64_t chain, const struct evm_address *token,
-			   uint64_t since_ms) MUST_USE;
+			   uint64_t since_ms, bool is_local) MUST_USE;
 enum err mainchain_account(struct mainchain *m, struct json_t **out,
 			   uint64_t chain,
 			   const struct evm_address *address) MUST_USE;

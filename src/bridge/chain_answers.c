@@ -766,11 +766,12 @@ enum err mainchain_simulate_shared(struct mainchain *m, struct json_t **out,
 
 enum err mainchain_balance(struct mainchain *m, struct json_t **out,
 			   uint64_t chain, const struct evm_address *token,
-			   uint64_t since_ms)
+			   uint64_t since_ms, bool is_local)
 {
 	struct bridge_chain *c = find_client(m, chain);
 
-	return c ? balance_get(c, out, token, since_ms) : ERR_NO_MAIN_CHAIN;
+	return c ? balance_get(c, out, token, since_ms, is_local)
+		 : ERR_NO_MAIN_CHAIN;
 }
 
 enum err mainchain_account(struct mainchain *m, struct json_t **out,

@@ -309,14 +309,14 @@ static enum err push_balance(struct rpc_call *call, json_t *row, json_t *list,
 	const uint64_t since_ms =
 		json_get_flag(call->params, "fresh") ? call->arrived_ms : 0;
 	json_t *o;
-	const enum err e =
-		s->backend->balance(s->ctx, &o, chain, token, since_ms);
+	const enum err e = s->backend->balance(
+		s->ctx, &o, chain, token, since_ms, !call->conn->is_public);
 
 	if (e == ERR_BUSY)
 		call->fetching = true;
 	/* Without the allowance for a fresh balance, add the last known one. */
 	if (e && (e != ERR_RATE_LIMITED ||
-		  s->backend->balance(s->ctx, &o, chain, token, 0)))
+		  s->backend->balance(s->ctx, &o, chain, token, 0, false)))
 		return e;
 	move_field(row, o, "safe");
 	move_field(row, o, "module_enabled");

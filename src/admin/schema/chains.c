@@ -283,7 +283,7 @@ static const struct rpc_param TREASURY_PARAMS[] = {
 	 "waiting for an RPC endpoint (default: false)"},
 	{"fresh", RPC_BOOL, false,
 	 "Read the balances again, even if they are cached. If the call budget "
-	 "prevents that, `problem` is budget (default: false)"},
+	 "prevents that over HTTP, `problem` is budget (default: false)"},
 	PARAMS_END};
 
 static const struct rpc_field TREASURY_GET_RESULT[] = {

@@ -110,7 +110,8 @@ static void ask(struct shared_read *q, const void *subject)
 }
 
 enum err balance_get(struct bridge_chain *c, json_t **result,
-		     const struct evm_address *token, uint64_t since_ms)
+		     const struct evm_address *token, uint64_t since_ms,
+		     bool is_local)
 {
 	bool is_coin = evm_address_is_zero(token);
 	const struct evm_address *safe = &c->contract_check.safe;
@@ -121,12 +122,13 @@ enum err balance_get(struct bridge_chain *c, json_t **result,
 		.who = has_safe ? *safe : client_state(c)->contracts.treasury,
 	};
 	const unsigned coin_calls = has_safe ? COIN_ANSWERS : 1;
-	struct shared_read_request request = {.kind = INQUIRY_BALANCE,
-					      .calls = is_coin ? coin_calls
-							       : ANSWERS,
-					      .since_ms = since_ms,
-					      .begin = ask,
-					      .subject = &held};
+	struct shared_read_request request = {
+		.kind = INQUIRY_BALANCE,
+		.calls = is_coin ? coin_calls : ANSWERS,
+		.since_ms = since_ms,
+		.is_exempt = is_local && since_ms > 0,
+		.begin = ask,
+		.subject = &held};
 	const struct evm_address key[] = {*token, held.who};
 	enum err e;
 

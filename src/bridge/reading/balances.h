@@ -13,8 +13,8 @@ struct evm_address;
 
 /* As shared_read_get. */
 enum err balance_get(struct bridge_chain *c, json_t **result,
-		     const struct evm_address *token,
-		     uint64_t since_ms) MUST_USE;
+		     const struct evm_address *token, uint64_t since_ms,
+		     bool is_local) MUST_USE;
 
 /* The results of a token's symbol() and decimals(); JSON null if unusable. */
 json_t *balance_symbol(const json_t *answer);

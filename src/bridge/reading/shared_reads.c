@@ -44,6 +44,8 @@ static bool spend(struct bridge_chain *c, enum shared_read_kind kind,
 	uint64_t *paid_ms = &c->inquiries[kind].paid_ms;
 	uint64_t now_ms = clock_mono_ms(), budget = c->config->calls_per_day;
 
+	if (request->is_exempt)
+		return true;
 	if (*paid_ms > now_ms + advance_ms)
 		return false;
 	if (*paid_ms < now_ms)

@@ -43,6 +43,9 @@ struct shared_read_request {
 	uint64_t keep_ms;
 	/* A result from before this monotonic time counts as absent. */
 	uint64_t since_ms;
+	/* From the admin socket: outsiders who have spent the allowance must
+	 * not prevent this read. */
+	bool is_exempt;
 	/* Start the read. It must end with shared_read_end(), but not before
 	 * `begin` returns. */
 	void (*begin)(struct shared_read *q, const void *subject);

@@ -19,9 +19,10 @@ static const json_t *find_chain(const json_t *rows, uint64_t chain)
 
 static void add_unreadable(struct losses *losses)
 {
-	losses_add(losses, (struct loss){.kind = LOSS_UNKNOWN},
-		   "no node reports all balances on the chain to be closed",
-		   "use a validator's node that can reach the chain");
+	losses_add(
+		losses, (struct loss){.kind = LOSS_UNKNOWN},
+		"no node reports all balances on the chain to be closed",
+		"use the admin socket of a validator that reaches the chain");
 }
 
 static struct loss loss_of_balance(const json_t *balance, const json_t *status)

@@ -54,9 +54,11 @@ enum err backend_simulate_shared(void *ctx, struct json_t **out, uint64_t chain,
 }
 
 enum err backend_balance(void *ctx, struct json_t **out, uint64_t chain,
-			 const struct evm_address *token, uint64_t since_ms)
+			 const struct evm_address *token, uint64_t since_ms,
+			 bool is_local)
 {
-	return mainchain_balance(bridge_of(ctx), out, chain, token, since_ms);
+	return mainchain_balance(bridge_of(ctx), out, chain, token, since_ms,
+				 is_local);
 }
 
 enum err backend_account(void *ctx, struct json_t **out, uint64_t chain,

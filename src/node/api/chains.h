@@ -27,8 +27,8 @@ enum err backend_simulate_shared(void *ctx, struct json_t **out, uint64_t chain,
 				 bool is_proposed,
 				 struct err_text *text) MUST_USE;
 enum err backend_balance(void *ctx, struct json_t **out, uint64_t chain,
-			 const struct evm_address *token,
-			 uint64_t since_ms) MUST_USE;
+			 const struct evm_address *token, uint64_t since_ms,
+			 bool is_local) MUST_USE;
 enum err backend_account(void *ctx, struct json_t **out, uint64_t chain,
 			 const struct evm_address *address) MUST_USE;
 enum err backend_payments(void *ctx, struct json_t **out,

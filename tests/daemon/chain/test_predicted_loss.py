@@ -11,6 +11,7 @@ from lib.chain_network import verified_network, wait_outcome, wait_status
 from lib.context import Context
 from lib.decisions import FRIEND, vote_for
 from lib.evm import COIN
+from lib.listener import Listener
 from lib.network import Node
 
 pytestmark = pytest.mark.idle
@@ -78,10 +79,14 @@ def test_close_chain_sees_funds_that_have_just_arrived(context: Context) -> None
     chain.rpc("anvil_setBalance", chain.treasury, hex(900 * COIN))
     assert limits(refusal(node, *close, *accepted))[1] == "900coins"
 
-    # Each request spends the allowance for public reads, until only old balances are left.
-    rows = (node.rpc("treasury.get", fresh=True)["chains"][0] for _ in range(1000))
+    # Outsiders spend the allowance for public reads, until they get only old balances.
+    # The listener caches identical requests.
+    replies = (Listener(node, f"127.0.1.{1 + i % 200}").post("treasury.get", fresh=True, limit=1 + i % 100)
+               for i in range(5000))
+    rows = (reply.data["chains"][0] for reply in replies)
     assert next(row["problem"] for row in rows if row["problem"]) == "budget"
-    assert set(limits(refusal(node, *close, *accepted))[1].split(",")) == {"900coins", "unknown"}
+    chain.rpc("anvil_setBalance", chain.treasury, hex(901 * COIN))
+    assert limits(refusal(node, *close, *accepted))[1] == "901coins"
     # That was the allowance for arbitrary requests, not the allowance that refreshes the balances.
     with pytest.raises(RpcError, match="^419 "):
         for i in range(1, 4):

@@ -373,14 +373,14 @@ static void a_balance_request_is_resumed_and_then_cached(void **state)
 
 	(void)state;
 	start_at("deployed");
-	assert_int_equal(
-		mainchain_balance(host.bridge, &result, CHAIN_ID, &coin, 0),
-		ERR_BUSY);
+	assert_int_equal(mainchain_balance(host.bridge, &result, CHAIN_ID,
+					   &coin, 0, false),
+			 ERR_BUSY);
 	run();
 	assert_int_equal(host.resumed, 1);
-	assert_int_equal(
-		mainchain_balance(host.bridge, &result, CHAIN_ID, &coin, 0),
-		ERR_OK);
+	assert_int_equal(mainchain_balance(host.bridge, &result, CHAIN_ID,
+					   &coin, 0, false),
+			 ERR_OK);
 	assert_non_null(json_object_get(result, "amount"));
 	json_decref(result);
 }

@@ -458,9 +458,11 @@ static json_t *decode_call(const struct evm_address *target, struct bytes data,
 }
 
 static enum err get_balance(void *ctx, json_t **out, uint64_t chain,
-			    const struct evm_address *token, uint64_t since_ms)
+			    const struct evm_address *token, uint64_t since_ms,
+			    bool is_local)
 {
 	(void)since_ms;
+	(void)is_local;
 	(void)ctx;
 	(void)chain;
 	(void)token;
