@@ -39,6 +39,20 @@ enum err backup_stored_passphrase(struct passphrase **out,
 	return e ? e : passphrase_from_file(out, path, text);
 }
 
+enum err backup_store_passphrase(const char *dir,
+				 const struct passphrase *passphrase,
+				 struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	size_t size;
+	const char *bytes = passphrase_bytes(passphrase, &size);
+	const enum err e = file_path(path, dir, BACKUP_PASSPHRASE_FILE);
+
+	return e || file_is_there(dir, BACKUP_PASSPHRASE_FILE)
+		       ? e
+		       : file_create(path, bytes, size, 0600, text);
+}
+
 /* Either `cipher` or `file` is set. */
 struct attempt {
 	struct backup_access *access;

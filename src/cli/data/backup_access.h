@@ -28,6 +28,10 @@ bool backup_passphrase_is_given(const struct cli *cli);
 enum err backup_stored_passphrase(struct passphrase **out,
 				  const struct cli *cli,
 				  struct err_text *text) MUST_USE;
+/* Write that file, unless it exists. */
+enum err backup_store_passphrase(const char *dir,
+				 const struct passphrase *passphrase,
+				 struct err_text *text) MUST_USE;
 
 /* Find the key of an encrypted backup. Asks only if no unencrypted key and no
  * stored passphrase opens it. Errors: ERR_KEY_NO_PASSPHRASE,

@@ -441,6 +441,45 @@ enum err restore_run(struct cli *cli, const struct restore_order *order,
 	return e;
 }
 
+static void note_encrypted(void *context, enum err outcome,
+			   const struct key_info *info)
+{
+	bool *has_encrypted = context;
+
+	*has_encrypted |=
+		(outcome && outcome != ERR_KEY_KIND) || info->encrypted;
+}
+
+/* Later backups would omit the keys without it. An encrypted key may have the
+ * same passphrase, which must then stay off the disk. */
+static void keep_passphrase(const struct cli *cli,
+			    const struct checked_backup *b)
+{
+	const char *dir = cli->data_dir;
+	char keys[FILE_PATH_BYTES];
+	struct err_text why = {"it may also open an encrypted key"};
+	bool has_encrypted = false;
+
+	if (b->secrets.size == 0 || wants(cli, "without-keys") ||
+	    file_is_there(dir, BACKUP_PASSPHRASE_FILE))
+		return;
+	if (file_path(keys, dir, "keys") ||
+	    keystore_list(keys, note_encrypted, &has_encrypted, &why) ||
+	    keystore_list(cli->keys, note_encrypted, &has_encrypted, &why) ||
+	    has_encrypted ||
+	    backup_store_passphrase(dir, b->access.passphrase, &why))
+		cli_note(cli,
+			 "the passphrase was not stored: %s; later backups "
+			 "include the keys if you put a passphrase into "
+			 "%s/" BACKUP_PASSPHRASE_FILE,
+			 why.text, dir);
+	else
+		cli_note(cli,
+			 "stored the passphrase in %s/" BACKUP_PASSPHRASE_FILE
+			 ", so that later backups include the keys",
+			 dir);
+}
+
 static void resume_rotation(const struct cli *cli,
 			    const struct checked_backup *b)
 {
@@ -615,8 +654,10 @@ static int cmd_RESTORE(struct cli *cli)
 				&text);
 	if (!e)
 		e = read_key(dir, &node, &text);
-	if (!e && public_key_equal(&node, &b->file->about.node))
+	if (!e && public_key_equal(&node, &b->file->about.node)) {
+		keep_passphrase(cli, b);
 		resume_rotation(cli, b);
+	}
 	if (!e) {
 		key_token_note(
 			cli,
@@ -668,7 +709,9 @@ const struct cli_command COMMAND_RESTORE = {
 		"data is replaced. An encrypted backup opens with its "
 		"passphrase, a registrar's recovery code in place of the "
 		"passphrase, or a node, validator or registrar key in the key "
-		"directory; only the passphrase restores the keys. Existing "
+		"directory; only the passphrase restores the keys, and is then "
+		"stored in backup.pass for later backups, unless that file "
+		"exists or a key is encrypted. Existing "
 		"keys and an existing sign log are "
 		"always kept. If neither the directory nor the backup provides "
 		"a node key, a new key is generated. A backup contains no sign "

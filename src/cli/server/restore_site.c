@@ -250,8 +250,8 @@ static enum err read_digest(struct hash *out, struct cli *cli, uint64_t height,
 }
 
 /* Heights prove nothing, because a site that was restored from an earlier file
- * makes other blocks. A pruned block cannot be compared. */
-static enum err check_has_blocks(struct cli *cli, const struct sources *in,
+ * makes other blocks. */
+static enum err check_has_blocks(struct server *s, const struct sources *in,
 				 struct err_text *text)
 {
 	struct checked_backup *b = higher_ledger(in);
@@ -261,13 +261,23 @@ static enum err check_has_blocks(struct cli *cli, const struct sources *in,
 
 	if (height == 0)
 		return ERR_OK;
-	e = checked_backup_prove(b, cli, HISTORY_STATE, text);
+	e = checked_backup_prove(b, s->cli, HISTORY_STATE, text);
 	if (e)
 		return e;
-	e = read_digest(&digest, cli, height, text);
-	if (e == ERR_PRUNED ||
-	    (!e && hash_equal(&digest, &b->history.end.digest)))
+	e = read_digest(&digest, s->cli, height, text);
+	if (!e && hash_equal(&digest, &b->history.end.digest))
 		return ERR_OK;
+	/* The file is then wanted for its settings. */
+	if (e == ERR_PRUNED && server_lacks_config(s))
+		return ERR_OK;
+	if (e == ERR_PRUNED)
+		return err_set(text, ERR_CHECK_FAILED,
+			       "the data directory has pruned block %" PRIu64
+			       ", so it cannot be compared with the backup; to "
+			       "keep its ledger, omit --restore and --ledger; "
+			       "to replace it, "
+			       "see \"Repeat a restore\" in operations/site.md",
+			       height);
 	if (e && e != ERR_NOT_FOUND)
 		return e;
 	if (b == in->ledger)
@@ -306,7 +316,7 @@ static enum err keep_network(struct server *s, const struct sources *in,
 			"%.100s has this network, but no database; see \"Roll "
 			"back the network\" in operations/recovery.md",
 			s->cli->data_dir);
-	e = check_has_blocks(s->cli, in, text);
+	e = check_has_blocks(s, in, text);
 	if (e)
 		return e;
 	e = recover_settings(s, in->site, text);
@@ -442,20 +452,6 @@ static enum err install(struct server *s, const struct sources *in,
 		       : key_recall_begin_log(s->cli, log, true, text);
 }
 
-static enum err store_passphrase(const char *dir,
-				 const struct passphrase *passphrase,
-				 struct err_text *text)
-{
-	char path[FILE_PATH_BYTES];
-	size_t size;
-	const char *bytes = passphrase_bytes(passphrase, &size);
-	const enum err e = file_path(path, dir, BACKUP_PASSPHRASE_FILE);
-
-	return e || file_is_there(dir, BACKUP_PASSPHRASE_FILE)
-		       ? e
-		       : file_create(path, bytes, size, 0600, text);
-}
-
 /* A drill gets its sign log only after it has been isolated. */
 static bool is_incomplete_drill(const char *dir)
 {
@@ -487,7 +483,8 @@ enum err server_restore(struct server *s, struct err_text *text)
 			    ? keep_network(s, &in, text)
 			    : install(s, &in, text);
 	if (!e)
-		e = store_passphrase(dir, in.site->access.passphrase, text);
+		e = backup_store_passphrase(dir, in.site->access.passphrase,
+					    text);
 	checked_backup_close(&in.site);
 	checked_backup_close(&in.ledger);
 	return e;

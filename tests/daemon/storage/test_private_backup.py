@@ -161,6 +161,29 @@ def test_private_backup_is_unreadable_and_recoverable(context: Context) -> None:
     assert not successor("key", "show", "node").data["encrypted"]
 
 
+def test_restore_keeps_the_passphrase_for_later_backups(context: Context) -> None:
+    """It stays off the disk of a rehearsal, of another node, and of a node with an encrypted key."""
+    site = found(context, "localhost")
+    passphrase = secret(site, "passphrase", "of the backup")
+    with site.running():
+        site("backup", "create", site.home / "clear", *passphrase)
+    site("key", "passwd", "node", "--new-passphrase-file", passphrase[1])
+    site("backup", "create", site.home / "encrypted", *passphrase)
+    for name, file, *words in (("drill", "clear", "--rehearse"), ("other", "clear", "--without-keys"),
+                               ("locked", "encrypted")):
+        Site(context, name)("restore", site.home / file, *passphrase, *words)
+        assert not (site.home / name / "backup.pass").exists()
+
+    new = Site(context, "new")
+    new("restore", site.home / "clear", *passphrase)
+    assert (new.folder / "backup.pass").stat().st_mode & 0o777 == 0o600
+    new("backup", "create", site.home / "next")
+    assert new("backup", "verify", site.home / "next", *passphrase).data["keys_opened"]
+    (new.folder / "backup.pass").write_text("a later passphrase")
+    new("restore", site.home / "clear", "--replace", *passphrase)
+    assert (new.folder / "backup.pass").read_text() == "a later passphrase"
+
+
 def test_damaged_encrypted_backup_is_refused(context: Context) -> None:
     """Damage in any part is a failed check, and never a wrong passphrase."""
     site, good = found(context), pathlib.Path(context.folder, "good")
@@ -199,7 +222,10 @@ def test_running_settings_make_a_backup_private(context: Context) -> None:
     config.write_text(config.read_text().replace("access: members", "access: public"))
     with site.running("http.access=members"):
         assert site("backup", "create", site.home / "running").data["encrypted"]
-    assert not site("backup", "create", site.home / "stopped").data["encrypted"]
+    assert site("backup", "create", site.home / "stopped").data["encrypted"]
+    with site.running():
+        pass
+    assert not site("backup", "create", site.home / "opened").data["encrypted"]
 
 
 def test_a_flag_keeps_stopped_and_restored_nodes_private(context: Context) -> None:
