@@ -158,6 +158,43 @@ static void record_later(const struct cli *cli, const struct config *config,
 		cli_note(cli, "warning: %s", text.text);
 }
 
+/* NULL if the node does not respond. The caller owns the result. */
+static json_t *ask_node(struct cli *cli, const char *method)
+{
+	struct admin_error error;
+	json_t *result = NULL;
+
+	if (cli_ask(cli, method, NULL, &result, &error))
+		admin_client_close(&cli->client);
+	return result;
+}
+
+/* An outdated ledger would become the newest copy, which an operator restores.
+ * The recorded name also covers a node that is stopped or has not listed the
+ * copies yet. It cannot stop the copies of a node that signs, because it may
+ * come from a second server. */
+static enum err check_not_outdated(struct cli *cli, const json_t *copies,
+				   const char *path, struct err_text *text)
+{
+	json_auto_t *status = ask_node(cli, "node.status");
+	json_auto_t *recovery = ask_node(cli, "validator.recovery");
+	const char *later = json_get_text(copies, "later");
+	struct backup_name own, other;
+	const bool is_lower = backup_name_parse(&own, path) &&
+			      backup_name_parse(&other, later) &&
+			      own.height < other.height;
+
+	if (json_get_flag(status, "signing") ||
+	    (!is_lower &&
+	     strcmp(json_get_text(recovery, "evidence"), "later-backup") != 0))
+		return ERR_OK;
+	return err_set(text, ERR_CHECK_FAILED,
+		       "not run, because the ledger is older than %s; ballots "
+		       "may be lost; see \"After a provider's snapshot\" in "
+		       "operations/site.md",
+		       is_lower ? later : "one of its backups");
+}
+
 /* Records of older releases do not name the last copy with keys. The last
  * local backup with keys is never deleted, so its name identifies that copy. */
 static bool has_last_keys(const json_t *state, const char *name)
@@ -172,7 +209,7 @@ static bool has_last_keys(const json_t *state, const char *name)
 
 /* Names never repeat, and only a recorded copy becomes obsolete. A snapshot of
  * the whole machine has no record of later copies, so it cannot remove them. */
-enum err backup_copy_run(const struct cli *cli, const struct config *config,
+enum err backup_copy_run(struct cli *cli, const struct config *config,
 			 json_t *state, uint64_t series_ms,
 			 struct err_text *text)
 {
@@ -192,9 +229,11 @@ enum err backup_copy_run(const struct cli *cli, const struct config *config,
 	const bool uses_spare =
 		!with_keys && has_last_keys(state, json_get_text(copies, day));
 	const char *slot = uses_spare ? "spare" : day;
-	const enum err e = run(cli, config->backup_copy, path,
-			       json_get_text(copies, slot), NULL, text);
+	enum err e = check_not_outdated(cli, copies, path, text);
 
+	if (!e)
+		e = run(cli, config->backup_copy, path,
+			json_get_text(copies, slot), NULL, text);
 	if (e)
 		return e;
 	json_object_set_new(copies, slot, json_cstring(basename(path)));

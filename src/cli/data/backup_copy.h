@@ -7,8 +7,9 @@
 
 /* Run backup_copy for the last backup in `state` (backup_state.h), and record
  * the copy there. `series_ms` is the time at which genesis.json was written, or
- * 0 if it is unknown. ERR_CHECK_FAILED has the end of its output. */
-enum err backup_copy_run(const struct cli *cli, const struct config *config,
+ * 0 if it is unknown. ERR_CHECK_FAILED has the end of its output, or says that
+ * the ledger is outdated. */
+enum err backup_copy_run(struct cli *cli, const struct config *config,
 			 json_t *state, uint64_t series_ms,
 			 struct err_text *text) MUST_USE;
 /* Run backup_list. The caller owns *out, which maps the name of each copy to

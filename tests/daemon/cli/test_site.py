@@ -376,12 +376,21 @@ def test_machine_snapshot_removes_no_later_copy(context):
         shutil.rmtree(folder)
         os.rename(f"{folder}.snapshot", folder)
     assert lost in site.failures("copy")
-    rotate()
-    last, copies = rotate(), set(os.listdir(site.home / "remote/club"))
+    assert lost in site("backup", "rotate", site.backups, expect=1).err
+    assert max(os.listdir(site.home / "remote/club")) == lost
+
+    # A later copy of a second server does not stop the copies of a node that signs.
+    higher = lost.rsplit("-", 2)[0] + "-9999-00000000.backup"
+    (site.home / "remote/club" / lost).rename(site.home / higher)
+    with site.running():
+        (site.home / higher).rename(site.home / "remote/club" / higher)
+        site.record(copies={**json.loads((site.folder / "backup-state.json").read_text())["copies"], "later": higher})
+        rotate()
+        last, copies = rotate(), set(os.listdir(site.home / "remote/club"))
     passed_midnight = time.strftime("%F", time.gmtime()) not in first
-    assert copies >= {lost, last} and len(copies) <= 2 + passed_midnight
-    assert lost in site.failures("copy")
-    (site.home / "remote/club" / lost).unlink()
+    assert copies >= {higher, last} and len(copies) <= 2 + passed_midnight
+    assert higher in site.failures("copy")
+    (site.home / "remote/club" / higher).unlink()
     assert site.failures("copy") == ""
 
 

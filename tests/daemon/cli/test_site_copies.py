@@ -306,11 +306,12 @@ def test_steps_after_a_snapshot(context):
                    lambda: node.rpc("validator.recovery")["evidence"] == "later-backup")
         assert site("vote", "list", 1).data == []
         (site.home / "offline").touch()
-        for _ in range(2):
-            name = os.path.basename(back_up(site))
+        copies = sorted(os.listdir(site.home / "remote"))
+        assert "ballots may be lost" in site("backup", "rotate", site.backups, expect=1).err
+        assert sorted(os.listdir(site.home / "remote")) == copies
         (site.home / "offline").unlink()
-        (site.home / f"remote/{name[:8]}-2999-01-01-000000000.backup").touch()
-        back_up(site)
+        (site.home / f"remote/{copies[0][:8]}-2999-01-01-000000000.backup").touch()
+        site("backup", "rotate", site.backups, expect=1)
         later = site.home / "remote" / re.search(r"\S+\.backup", site.failures("copy"))[0]
     for line in manual("site", "bcai-gov restore FILE").splitlines()[:-2]:
         site(*line.replace("FILE.backup", str(later)).split()[1:], "--yes")

@@ -12,9 +12,9 @@ from lib.one_server import DOMAIN
 from lib.site_directory import Site, found
 
 
-def rotate(site: Site) -> pathlib.Path:
+def rotate(site: Site, expect: int = 0) -> pathlib.Path:
     """Make a backup, and return the local file."""
-    done = site("backup", "rotate", site.backups, "--passphrase-file", site.folder / "backup.pass")
+    done = site("backup", "rotate", site.backups, "--passphrase-file", site.folder / "backup.pass", expect=expect)
     return pathlib.Path(done.data["file"])
 
 
@@ -90,11 +90,13 @@ def replace_ledger(site: Site, backup: pathlib.Path) -> None:
 
 @pytest.mark.parametrize("is_damaged", [False, True])
 def test_the_wrong_file_does_not_end_the_wait(context: Context, is_damaged: bool) -> None:
-    """The newest copy has the outdated ledger. Only the named file or a confirmation helps."""
+    """The newest local backup has the outdated ledger, and is not copied. Only the named file or a confirmation helps."""
     site, _, later = lose_a_ballot(context)
     with site.started() as node:
         await_signing_row(node, f"{later.name}; restore that backup")
-        outdated = back_up(site)
+        outdated = rotate(site, expect=1)
+    site.tick(expect=1)
+    assert max(later.parent.iterdir()) == later and later.name in site.failures("copy")
     replace_ledger(site, outdated)
     with site.started() as node:
         await_signing_row(node, later.name)
@@ -107,6 +109,7 @@ def test_the_wrong_file_does_not_end_the_wait(context: Context, is_damaged: bool
     with site.running():
         assert len(site("vote", "list", 1).data) == (0 if is_damaged else 1)
         site.act("vote", 1, "for")
+        assert back_up(site).exists()
 
 
 def test_nothing_advises_restoring_a_replaced_ledger(context: Context) -> None:
@@ -147,6 +150,19 @@ def test_setup_refuses_a_backup_whose_blocks_the_site_lacks(context: Context) ->
     check()
     replace_ledger(new, later)
     new(*words, later)
+
+
+def test_setup_refuses_a_backup_that_it_cannot_compare(context: Context) -> None:
+    """A pruned block may have been another block. Without the file, setup continues."""
+    site = found(context, params=("checkpoint.blocks=1", "consensus.heartbeat_ms=500"))
+    with site.running("keep=1s") as node:
+        backup = rotate(site)
+        site.act("members", "name", "Ana")
+        wait_until("the backup's block is pruned", 90, lambda: (
+            int(node.rpc("db.stats")["pruned_height"]) > int(backup.name.split("-")[-2])))
+    refusal = site("setup", DOMAIN, "--yes", "--restore", backup, expect=6).data["error"]["message"]
+    assert "omit --restore" in refusal and refusal.endswith("operations/site.md")
+    site("setup", DOMAIN, "--yes")
 
 
 def test_health_reports_a_failed_listing(context: Context) -> None:
