@@ -188,11 +188,12 @@ static enum err check_not_outdated(struct cli *cli, const json_t *copies,
 	    (!is_lower &&
 	     strcmp(json_get_text(recovery, "evidence"), "later-backup") != 0))
 		return ERR_OK;
-	return err_set(text, ERR_CHECK_FAILED,
-		       "not run, because the ledger is older than %s; ballots "
-		       "may be lost; see \"After a provider's snapshot\" in "
-		       "operations/site.md",
-		       is_lower ? later : "one of its backups");
+	return err_set(
+		text, ERR_CHECK_FAILED,
+		"the ledger is older than %s, so it was not uploaded; ballots "
+		"may be lost; see \"After a provider's snapshot\" in "
+		"operations/site.md",
+		is_lower ? later : "one of its backups");
 }
 
 /* Records of older releases do not name the last copy with keys. The last

@@ -457,7 +457,7 @@ static void keep_passphrase(const struct cli *cli,
 {
 	const char *dir = cli->data_dir;
 	char keys[FILE_PATH_BYTES];
-	struct err_text why = {"it may also open an encrypted key"};
+	struct err_text why = {"a key is encrypted, perhaps with the same one"};
 	bool has_encrypted = false;
 
 	if (b->secrets.size == 0 || wants(cli, "without-keys") ||

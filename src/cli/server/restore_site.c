@@ -275,8 +275,8 @@ static enum err check_has_blocks(struct server *s, const struct sources *in,
 			       "the data directory has pruned block %" PRIu64
 			       ", so it cannot be compared with the backup; to "
 			       "keep its ledger, omit --restore and --ledger; "
-			       "to replace it, "
-			       "see \"Repeat a restore\" in operations/site.md",
+			       "to replace it, see \"Repeat a restore\" in "
+			       "operations/site.md",
 			       height);
 	if (e && e != ERR_NOT_FOUND)
 		return e;

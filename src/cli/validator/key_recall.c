@@ -6,6 +6,8 @@
 #include "backup/check_file.h"
 #include "backup/rotated.h"
 #include "base/files.h"
+#include "cli/data/backup_state.h"
+#include "cli/server/site.h"
 #include "cli/setup/data_dir.h"
 #include "consensus/consensus.h"
 #include "storage/datadir.h"
@@ -61,6 +63,16 @@ static bool awaits_recovery(const char *path,
 	return !e && is_unknown;
 }
 
+/* `backup rotate` may have found a later backup while the node was stopped. */
+static enum err confirm_backups(const char *dir, struct err_text *text)
+{
+	json_auto_t *state = site_read_record(dir, BACKUP_STATE_FILE);
+
+	return backup_check_file_confirm_stopped(
+		dir, json_get_text(json_object_get(state, "copies"), "later"),
+		text);
+}
+
 static enum err prepare(const struct cli *cli, const char *path,
 			const struct signlog_identity *identity, bool is_sole,
 			struct err_text *text)
@@ -92,7 +104,7 @@ static enum err prepare(const struct cli *cli, const char *path,
 	if (!e)
 		e = recovery_file_save(&next, dir, text);
 	if (!e)
-		e = backup_check_file_confirm_stopped(dir, text);
+		e = confirm_backups(dir, text);
 	if (e)
 		return e;
 	backup_begin_series(dir);

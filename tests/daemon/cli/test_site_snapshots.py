@@ -112,6 +112,20 @@ def test_the_wrong_file_does_not_end_the_wait(context: Context, is_damaged: bool
         assert back_up(site).exists()
 
 
+def test_the_wrong_file_keeps_the_finding_of_a_stopped_node(context: Context) -> None:
+    """Only `backup rotate` has seen the later backup before the restore."""
+    site, earlier, later = lose_a_ballot(context)
+    rotate(site, expect=1)
+    replace_ledger(site, earlier)
+    with site.started() as node:
+        await_signing_row(node, later.name)
+        rotate(site, expect=1)
+    replace_ledger(site, later)
+    with site.running():
+        assert len(site("vote", "list", 1).data) == 1
+        assert back_up(site).exists()
+
+
 def test_nothing_advises_restoring_a_replaced_ledger(context: Context) -> None:
     """A local backup of the replaced ledger is higher. An absent peer keeps the row visible."""
     site = found(context)
