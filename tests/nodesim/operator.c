@@ -381,7 +381,7 @@ void operator_replace_sign_log(struct host *h, bool confirms)
 	f = (struct recovery_file){f.gap_from_ms, f.gap_until_ms,
 				   f.is_gap_local, .is_sole = confirms};
 	MUST(recovery_file_save(&f, h->name, NULL));
-	MUST(backup_check_file_confirm_stopped(h->name, NULL));
+	MUST(backup_check_file_confirm_stopped(h->name, "", NULL));
 	MUST(signed_epochs_remove(h->name, NULL));
 	consensus_lost_record(record);
 	unlink(path);
