@@ -6,7 +6,7 @@ import pytest
 
 from lib import columns, invariants
 from lib.app import DAY_S
-from lib.network import CommandLine
+from lib.network import CommandLine, all_rows
 from lib.recorded import (RECORDS, RecordedNetwork, compare_answers, differences,
                           recorded_answers, records_with)
 from lib.stored_business import BUSINESS, count_hidden_vote, kind_of
@@ -85,7 +85,7 @@ def test_columns_with_proxies(context):
     node = network.nodes[0]
     columns.check(network, columns.PROXIES, context.build)
     ben = node.cli("members", "show", "ben", expect=0).data["account"]
-    first, second = node.rpc("voter.agenda", account=ben, indirect=True)["votes"]
+    first, second = all_rows(node.rpc, "voter.agenda", "votes", account=ben, indirect=True)
     assert first["represented"] and first["lent"][0]["chain"] and second["lent"][0]["stranded"]
 
 
