@@ -375,8 +375,8 @@ static int run(struct daemon *daemon)
 	}
 	listen_check_record(daemon->started);
 	if (privacy_record_override(daemon->started, &text))
-		log_error(NODE, "cannot record whether the site is private: %s",
-			  text.text);
+		log_warn(NODE, "cannot record whether the site is private: %s",
+			 text.text);
 	mem_on_exhaustion(NULL);
 	ev_signal_init(&hup, on_hup, SIGHUP);
 	hup.data = daemon;
