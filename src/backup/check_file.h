@@ -1,5 +1,5 @@
 /* The durable state of node/recovery/backup_check.h, as a JSON object in the
- * data directory. The caller must have the directory's lock.
+ * data directory. Only the holder of the directory's lock may change it.
  *
  * - height: the node's height at the first start whose check is unfinished.
  * - first_new: the height of the first block that was made after that start,

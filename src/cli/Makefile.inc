@@ -81,6 +81,7 @@ libcli_a_SOURCES = \
 	src/cli/data/backup_state.c src/cli/data/backup_state.h \
 	src/cli/data/backup_stream.c src/cli/data/backup_stream.h \
 	src/cli/data/backup_verify.c src/cli/data/backup_verify.h \
+	src/cli/data/block_digest.c src/cli/data/block_digest.h \
 	src/cli/data/db.c \
 	src/cli/data/db_check.c src/cli/data/db_check.h \
 	src/cli/data/db_compact.c \

@@ -1,11 +1,14 @@
 #include "cli/data/backup_copy.h"
 
+#include "backup/check_file.h"
 #include "backup/name.h"
 #include "backup/rotated.h"
 #include "backup/shell.h"
 #include "base/clock.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/data/backup_state.h"
+#include "cli/data/block_digest.h"
 #include "cli/server/site.h"
 
 #include <errno.h>
@@ -28,16 +31,6 @@ static void on_end(void *context, const struct subprocess_end *end)
 
 	if (!backup_shell_result(end, outcome->failure) && outcome->list)
 		backup_shell_parse_list(outcome->list, end);
-}
-
-/* A restore writes genesis.json again, but may leave the record in place. */
-static json_t *copies_of_series(json_t *state, uint64_t series_ms)
-{
-	if (json_get_number(json_object_get(state, "copies"), "series_ms") !=
-	    series_ms)
-		json_put(state, "copies",
-			 json_pack("{s:o}", "series_ms", json_u64(series_ms)));
-	return json_object_get(state, "copies");
 }
 
 static enum err run(const struct cli *cli, const char *command,
@@ -158,42 +151,99 @@ static void record_later(const struct cli *cli, const struct config *config,
 		cli_note(cli, "warning: %s", text.text);
 }
 
-/* NULL if the node does not respond. The caller owns the result. */
-static json_t *ask_node(struct cli *cli, const char *method)
+/* 0 for a name without a height. */
+static uint64_t height_of(const char *path)
 {
-	struct admin_error error;
-	json_t *result = NULL;
+	struct backup_name name;
 
-	if (cli_ask(cli, method, NULL, &result, &error))
-		admin_client_close(&cli->client);
-	return result;
+	return backup_name_parse(&name, path) ? name.height : 0;
+}
+
+static bool has_last_block(struct cli *cli, const char *copy)
+{
+	struct backup_name name;
+	struct err_text text;
+	struct hash digest;
+
+	return backup_name_parse(&name, copy) &&
+	       !block_digest_read(&digest, cli, name.height, &text) &&
+	       backup_id_matches(name.block, digest.b);
+}
+
+/* The highest copy that the node has reported as later, or "". A stopped node
+ * cannot update its record after a restore, so the blocks are compared. That
+ * locks its directory, which the frequent timer must not do. */
+static const char *find_reported(struct cli *cli, json_t *record,
+				 const char *path, bool is_running)
+{
+	const bool compares = is_running || !cli_flag(cli, "if-changed");
+	const char *found = "", *copy;
+	json_t *flag;
+
+	json_object_foreach (json_object_get(record, "later"), copy, flag) {
+		if (height_of(copy) > height_of(found) &&
+		    (height_of(path) < height_of(copy) || !compares ||
+		     !has_last_block(cli, copy)))
+			found = copy;
+	}
+	return found;
 }
 
 /* An outdated ledger would become the newest copy, which an operator restores.
- * The recorded name also covers a node that is stopped or has not listed the
- * copies yet. It cannot stop the copies of a node that signs, because it may
- * come from a second server. */
-static enum err check_not_outdated(struct cli *cli, const json_t *copies,
-				   const char *path, struct err_text *text)
+ * The name in `state` covers a node that has not listed the copies yet. It
+ * cannot stop the copies of a node that signs, because it may come from a
+ * second server. After a restore, it cannot stop those of a running node that
+ * has no doubt, because a rollback may have abandoned that copy. */
+static enum err check_not_outdated(struct cli *cli, const json_t *state,
+				   bool is_restored, struct err_text *text)
 {
-	json_auto_t *status = ask_node(cli, "node.status");
-	json_auto_t *recovery = ask_node(cli, "validator.recovery");
-	const char *later = json_get_text(copies, "later");
-	struct backup_name own, other;
-	const bool is_lower = backup_name_parse(&own, path) &&
-			      backup_name_parse(&other, later) &&
-			      own.height < other.height;
+	json_auto_t *status = rules_lookup(cli, "node.status", NULL);
 
-	if (json_get_flag(status, "signing") ||
-	    (!is_lower &&
-	     strcmp(json_get_text(recovery, "evidence"), "later-backup") != 0))
+	if (json_get_flag(status, "signing"))
+		return ERR_OK;
+
+	json_auto_t *recovery =
+		status ? rules_lookup(cli, "validator.recovery", NULL) : NULL;
+	json_auto_t *record = backup_check_file_load(cli->data_dir);
+	const char *evidence = json_get_text(recovery, "evidence");
+	const char *path = json_get_text(state, "file");
+	const char *listed =
+		json_get_text(json_object_get(state, "copies"), "later");
+	const char *later = "";
+
+	admin_client_close(&cli->client);
+	if (strcmp(evidence, "none") != 0)
+		later = find_reported(cli, record, path, status != NULL);
+	else if (is_restored)
+		return ERR_OK;
+	if (!later[0] && height_of(path) < height_of(listed) &&
+	    !json_object_get(json_object_get(record, "dismissed"), listed))
+		later = listed;
+	if (!later[0] && strcmp(evidence, "later-backup") != 0)
 		return ERR_OK;
 	return err_set(
 		text, ERR_CHECK_FAILED,
 		"the ledger is older than %s, so it was not uploaded; ballots "
 		"may be lost; see \"After a provider's snapshot\" in "
 		"operations/site.md",
-		is_lower ? later : "one of its backups");
+		later[0] ? later : "one of its backups");
+}
+
+/* A restore writes genesis.json again, but may leave the record in place. After
+ * a restore of the wrong file, that record still names the right one. */
+static enum err enter_series(struct cli *cli, json_t *state, uint64_t series_ms,
+			     struct err_text *text)
+{
+	enum err e;
+
+	if (json_get_number(json_object_get(state, "copies"), "series_ms") ==
+	    series_ms)
+		return ERR_OK;
+	e = check_not_outdated(cli, state, true, text);
+	if (!e)
+		json_put(state, "copies",
+			 json_pack("{s:o}", "series_ms", json_u64(series_ms)));
+	return e;
 }
 
 /* Records of older releases do not name the last copy with keys. The last
@@ -214,10 +264,15 @@ enum err backup_copy_run(struct cli *cli, const struct config *config,
 			 json_t *state, uint64_t series_ms,
 			 struct err_text *text)
 {
+	enum err e = enter_series(
+		cli, state, series_ms ? series_ms : clock_wall_ms(), text);
+
+	if (e)
+		return e;
+
 	const time_t now = (time_t)(clock_wall_ms() / 1000);
 	const char *path = json_get_text(state, "file");
-	json_t *copies = copies_of_series(state, series_ms ? series_ms
-							   : clock_wall_ms());
+	json_t *copies = json_object_get(state, "copies");
 	const bool with_keys =
 		backup_has_keys(json_get_text(state, "dir"), basename(path));
 	struct tm parts;
@@ -230,8 +285,8 @@ enum err backup_copy_run(struct cli *cli, const struct config *config,
 	const bool uses_spare =
 		!with_keys && has_last_keys(state, json_get_text(copies, day));
 	const char *slot = uses_spare ? "spare" : day;
-	enum err e = check_not_outdated(cli, copies, path, text);
 
+	e = check_not_outdated(cli, state, false, text);
 	if (!e)
 		e = run(cli, config->backup_copy, path,
 			json_get_text(copies, slot), NULL, text);

@@ -6,7 +6,7 @@
 #include "backup/unpack.h"
 #include "base/arena.h"
 #include "cli/data/backup_state.h"
-#include "cli/data/db_check.h"
+#include "cli/data/block_digest.h"
 #include "cli/data/restore.h"
 #include "cli/server/standby.h"
 #include "cli/setup/data_dir.h"
@@ -14,7 +14,6 @@
 #include "cli/validator/key_recall.h"
 #include "config/config_file.h"
 #include "crypto/key_file.h"
-#include "db/blockstore.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -211,44 +210,6 @@ static struct checked_backup *higher_ledger(const struct sources *in)
 		       : in->site;
 }
 
-static enum err read_stored_digest(struct hash *out, const char *dir,
-				   uint64_t height, struct err_text *text)
-{
-	struct block_header header;
-	struct stopped_node *n = NULL;
-	enum err e = stopped_node_open(&n, dir, text);
-
-	if (e)
-		return e;
-	e = height < n->base ? ERR_PRUNED
-			     : blockstore_header(n->store, &header, height);
-	if (!e)
-		block_digest(out, &n->hash, &header);
-	stopped_node_close(&n);
-	return e;
-}
-
-/* The digest of a block of the running or stopped node. Errors: ERR_NOT_FOUND
- * above its height, ERR_PRUNED. */
-static enum err read_digest(struct hash *out, struct cli *cli, uint64_t height,
-			    struct err_text *text)
-{
-	struct admin_error error;
-	json_auto_t *block = NULL;
-	const enum err e =
-		cli_ask(cli, "block.get", cli_params_number("height", height),
-			&block, &error);
-
-	admin_client_close(&cli->client);
-	if (e == ERR_UNREACHABLE)
-		return read_stored_digest(out, cli->data_dir, height, text);
-	if (e)
-		return err_set(text, e, "%s", error.message);
-	return json_get_hash(json_object_get(block, "hash"), out)
-		       ? ERR_OK
-		       : ERR_NOT_FOUND;
-}
-
 /* Heights prove nothing, because a site that was restored from an earlier file
  * makes other blocks. */
 static enum err check_has_blocks(struct server *s, const struct sources *in,
@@ -264,7 +225,7 @@ static enum err check_has_blocks(struct server *s, const struct sources *in,
 	e = checked_backup_prove(b, s->cli, HISTORY_STATE, text);
 	if (e)
 		return e;
-	e = read_digest(&digest, s->cli, height, text);
+	e = block_digest_read(&digest, s->cli, height, text);
 	if (!e && hash_equal(&digest, &b->history.end.digest))
 		return ERR_OK;
 	/* The file is then wanted for its settings. */
@@ -275,8 +236,8 @@ static enum err check_has_blocks(struct server *s, const struct sources *in,
 			       "the data directory has pruned block %" PRIu64
 			       ", so it cannot be compared with the backup; to "
 			       "keep its ledger, omit --restore and --ledger; "
-			       "to replace it, see \"Repeat a restore\" in "
-			       "operations/site.md",
+			       "to replace it and lose its later blocks, see "
+			       "\"Repeat a restore\" in operations/site.md",
 			       height);
 	if (e && e != ERR_NOT_FOUND)
 		return e;

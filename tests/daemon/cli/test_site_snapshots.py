@@ -1,5 +1,6 @@
 """A site whose machine returns to a snapshot, while its storage has a later backup."""
 
+import json
 import pathlib
 import shutil
 
@@ -112,18 +113,64 @@ def test_the_wrong_file_does_not_end_the_wait(context: Context, is_damaged: bool
         assert back_up(site).exists()
 
 
-def test_the_wrong_file_keeps_the_finding_of_a_stopped_node(context: Context) -> None:
-    """Only `backup rotate` has seen the later backup before the restore."""
-    site, earlier, later = lose_a_ballot(context)
+def assert_not_uploaded(site: Site, later: pathlib.Path) -> None:
+    """`backup rotate` leaves the storage unchanged, and `doctor` names the file to restore."""
+    copies = sorted(later.parent.iterdir())
     rotate(site, expect=1)
-    replace_ledger(site, earlier)
+    assert sorted(later.parent.iterdir()) == copies
+    assert later.name in site.failures("copy")
+
+
+def test_the_wrong_file_keeps_the_finding_of_a_stopped_node(context: Context) -> None:
+    """Only `backup rotate` has seen the later backup before the restore. It may run after any step."""
+    site, earlier, later = lose_a_ballot(context)
+    assert_not_uploaded(site, later)
+    site("restore", earlier, "--replace", "--without-keys")
+    assert_not_uploaded(site, later)
+    site("key", "recover-sign-log", "--replace", "--yes")
+    assert_not_uploaded(site, later)
     with site.started() as node:
         await_signing_row(node, later.name)
-        rotate(site, expect=1)
+        assert_not_uploaded(site, later)
     replace_ledger(site, later)
+    assert back_up(site).exists() and site.failures("copy") == ""
     with site.running():
         assert len(site("vote", "list", 1).data) == 1
         assert back_up(site).exists()
+
+
+def test_the_wrong_file_keeps_the_finding_of_the_daemon(context: Context) -> None:
+    """Only the daemon has seen the later backup. After a confirmation, a stopped node uploads again."""
+    site, earlier, later = lose_a_ballot(context)
+    with site.started() as node:
+        await_signing_row(node, later.name)
+    replace_ledger(site, earlier)
+    assert_not_uploaded(site, later)
+    with site.started() as node:
+        await_signing_row(node, later.name)
+        assert_not_uploaded(site, later)
+        site("validator", "resume", "--yes")
+        wait_until("the gap is recorded", 60, lambda: site("tally", 1).data.get("restored_ms"))
+    assert back_up(site).exists()
+
+
+def test_a_higher_branch_is_not_uploaded(context: Context) -> None:
+    """The node has passed the later backup's height before it found that backup."""
+    site, _, later = lose_a_ballot(context)
+    hidden = later.rename(site.home / later.name)
+    with site.running():
+        while int(site.act("vote", 1, "for").data["height"]) <= int(later.name.split("-")[-2]):
+            pass
+    hidden.rename(later)
+    # The record that the daemon writes once a failing backup_list succeeds.
+    (site.folder / "backup-check.json").write_text(json.dumps({"later": {later.name: True}}))
+    assert_not_uploaded(site, later)
+
+    # The timer retries the refused file, although the ledger now has the block.
+    replace_ledger(site, later)
+    site.tick(expect=1)
+    assert max(later.parent.iterdir()) == later
+    assert back_up(site).exists()
 
 
 def test_nothing_advises_restoring_a_replaced_ledger(context: Context) -> None:
