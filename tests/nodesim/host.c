@@ -6,6 +6,7 @@
 #include "tests/nodesim/loop.h"
 #include "tests/nodesim/network.h"
 #include "tests/nodesim/operator.h"
+#include "tests/nodesim/returns.h"
 #include "tests/nodesim/sign_log.h"
 #include "tests/nodesim/task.h"
 
@@ -99,6 +100,8 @@ static enum err run_node(struct host *h, bool *starts_over,
 		if (!node_stopped_by(n))
 			ev_run(loop, 0);
 		sign_log_check(h);
+		h->is_misled = node_stopped_by(n) == ERR_OTHER_HISTORY &&
+			       !h->is_forking && returns_can_mislead(h);
 		h->node = NULL;
 		e = err_set(text, node_stopped_by(n), "see its log");
 		*starts_over = node_starts_over(n);
@@ -142,10 +145,14 @@ static void run_process(struct host *h)
 	/* State sync gives up if its sources disappear during a download. */
 	REQUIRE(!e || e == ERR_NO_SOURCE || h->is_byzantine ||
 			(e == ERR_OTHER_HISTORY && h->is_forking) ||
+			h->is_misled ||
 			(e == ERR_EQUIVOCATION && h->may_meet_fork) ||
 			(e == ERR_DISK_FULL && h->met_full_disk),
 		"running: %s exited with %s: %s", h->name, error_name(e),
 		text.text);
+	if (h->is_misled)
+		operator_resume_stopped(h);
+	h->is_misled = false;
 	release_process(h, false);
 }
 

@@ -25,6 +25,7 @@ struct host {
 	/* In directed tests: it makes a second history, which is not checked.
 	 */
 	bool is_forking;
+	bool is_misled;	    /* stopped by an abandoned validator set */
 	bool may_meet_fork; /* a conflicting certificate may stop it */
 
 	uint64_t sync_delay;

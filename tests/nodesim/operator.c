@@ -362,6 +362,17 @@ bool operator_return_to_copy(struct host *h)
 	return true;
 }
 
+void operator_resume_stopped(struct host *h)
+{
+	struct recovery_file f;
+
+	sim_log("validator resume on the stopped %s", h->name);
+	MUST(recovery_file_load(&f, h->name, NULL));
+	f.abandons_epochs = true;
+	f.peer_height = f.conflict_height = 0;
+	MUST(recovery_file_save(&f, h->name, NULL));
+}
+
 void operator_replace_sign_log(struct host *h, bool confirms)
 {
 	const struct signlog_identity identity = {world.genesis_hash,

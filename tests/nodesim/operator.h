@@ -43,5 +43,7 @@ void operator_admit(const struct host *h, const struct host *peer);
 void operator_add_peer(const struct host *h, const struct host *peer);
 /* `validator resume`, confirmed. ERR_TIMEOUT if the node does not respond. */
 enum err operator_resume(struct host *h);
+/* The same for a node that has exited with other_history. */
+void operator_resume_stopped(struct host *h);
 
 #endif

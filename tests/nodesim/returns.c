@@ -48,6 +48,18 @@ void returns_cancel(struct host *h)
 	h->is_forking = false;
 }
 
+bool returns_can_mislead(const struct host *h)
+{
+	if (oracle_is_validator(h) ||
+	    gap_last(ledger_governance(h->node->ledger)).until_ms > 0)
+		return false;
+	EACH_NODE (other) {
+		if (other->is_forking && returns[other->identity].due > 0)
+			return true;
+	}
+	return false;
+}
+
 static bool has_abandoned_blocks(const struct host *h)
 {
 	if (!h->node)
