@@ -95,6 +95,51 @@ DIRECTED_TEST(a_copy_from_before_an_unrecorded_rollback_needs_a_confirmation)
 	liveness_check_signing();
 }
 
+static void outdate_all_hosts(void)
+{
+	for (unsigned i = 0; i < FOUNDERS; i++) {
+		host_stop(&hosts[i]);
+		operator_copy_directory(&hosts[i]);
+		host_start(&hosts[i]);
+		EXPECT(liveness_check_finality());
+	}
+	finalise(hosts, 3);
+	for (unsigned i = 0; i < FOUNDERS; i++)
+		remote_upload(&hosts[i]);
+	task_sleep(SECOND);
+	EACH_NODE (h)
+		host_kill(h);
+	oracle.may_lose_from = 1;
+	task_sleep(MINUTE);
+	for (unsigned i = 0; i < FOUNDERS; i++) {
+		operator_start_from_copy(&hosts[i]);
+		oracle_forget_statements(&hosts[i]);
+		host_start(&hosts[i]);
+	}
+}
+
+/* The first new block is older than the last confirmation, but is not lost. */
+DIRECTED_TEST(a_late_confirmation_reports_an_unrecorded_gap)
+{
+	struct host *late = &hosts[FOUNDERS - 1];
+	struct history_gap gap = {0};
+
+	start_with_storage(PROTOCOL_HISTORY_GAPS - 1, FOUNDERS);
+	remote.pauses_uploads = true;
+	outdate_all_hosts();
+	task_sleep(RESUME_PATIENCE);
+	for (struct host *h = hosts; h < late; h++)
+		EXPECT(operator_resume(h) == ERR_OK);
+	for (struct host *h = hosts; h < late; h++)
+		network_stall(h, late, sim.now + 3 * SECOND);
+	EXPECT(AWAIT(oracle.lost.height > 0, 2 * SECOND));
+	EXPECT(operator_resume(late) == ERR_OK);
+	EXPECT(liveness_check_finality());
+	lost_history_local_gap(late->node, &gap);
+	EXPECT(gap.from_ms <= oracle.lost.from_ms &&
+	       gap.until_ms >= oracle.lost.until_ms);
+}
+
 /* The first host returns to a snapshot that lacks blocks of its backup. */
 static void outdate_first_host(unsigned validators)
 {

@@ -324,8 +324,11 @@ void lost_history_on_block(struct node *n, const struct ledger_block *block)
 	if (parent_ms < gap.from_ms || parent_ms >= gap.until_ms ||
 	    block->follows_gap || n->recovery.saved.is_gap_local)
 		return;
-	if (block->time_ms >= gap.until_ms)
-		save(n, block->time_ms,
+	/* A quorum may have made the first new block before this node's
+	 * operator confirmed the rollback. */
+	if (block->time_ms >= gap.until_ms ||
+	    (!block->seals && block->time_ms >= started_ms(n)))
+		save(n, MAX(block->time_ms, gap.until_ms),
 		     gap_last(ledger_governance(n->ledger)).until_ms <=
 			     gap.from_ms);
 	else if (block->seals)
