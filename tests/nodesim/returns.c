@@ -50,8 +50,7 @@ void returns_cancel(struct host *h)
 
 bool returns_can_mislead(const struct host *h)
 {
-	if (oracle_is_validator(h) ||
-	    gap_last(ledger_governance(h->node->ledger)).until_ms > 0)
+	if (oracle_is_validator(h) || oracle.unrecorded_rollbacks == 0)
 		return false;
 	EACH_NODE (other) {
 		if (other->is_forking && returns[other->identity].due > 0)

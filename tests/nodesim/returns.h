@@ -16,8 +16,9 @@ void returns_cancel(struct host *h);
  * operator then follows. Any other node must continue without help. Returns
  * whether the node had abandoned blocks. */
 bool returns_check(struct host *h);
-/* Whether this running observer cannot know that the returning node's validator
- * set is abandoned, because its ledger records no gap. */
+/* Whether `h` is an observer, and a node is returning after a rollback that the
+ * ledger does not record. The observer then cannot determine that this node's
+ * validator set is abandoned. */
 bool returns_can_mislead(const struct host *h);
 
 #endif
