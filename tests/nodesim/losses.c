@@ -100,6 +100,24 @@ static void cut_power(unsigned members)
 
 /* --- After the loss --- */
 
+void losses_check_reported_gaps(unsigned members)
+{
+	EACH_NODE (h) {
+		if (!(members & host_bit(h)))
+			continue;
+
+		json_auto_t *status =
+			rpc_client_get(h, "node.status", json_object());
+
+		REQUIRE(json_get_number(status, "lost_from_ms") <=
+					oracle.lost.from_ms &&
+				json_get_number(status, "restored_ms") >=
+					oracle.lost.until_ms,
+			"history: the gap of %s does not cover the lost blocks",
+			h->name);
+	}
+}
+
 static void check_gap(const struct host *h)
 {
 	const struct governance *g = ledger_governance(h->node->ledger);
@@ -143,6 +161,7 @@ static void check_outcome(struct host *witness, const struct host *source)
 	}
 	if (oracle.lost.height > 0) {
 		check_gap(witness);
+		losses_check_reported_gaps(host_bit(witness));
 		note("gap");
 		clients_repeat_lost_probes(witness);
 	}
@@ -429,26 +448,6 @@ static void reveal(enum revelation revelation, struct host *witness)
 	task_sleep(MINUTE);
 }
 
-/* The ledger's gap begins after the blocks that were signed without evidence.
- */
-static void check_reported_gaps(unsigned members)
-{
-	EACH_NODE (h) {
-		if (!(members & host_bit(h)))
-			continue;
-
-		json_auto_t *status =
-			rpc_client_get(h, "node.status", json_object());
-
-		REQUIRE(json_get_number(status, "lost_from_ms") <=
-					oracle.lost.from_ms &&
-				json_get_number(status, "restored_ms") >=
-					oracle.lost.until_ms,
-			"history: the gap of %s does not cover the lost blocks",
-			h->name);
-	}
-}
-
 unsigned losses_return_to_snapshots(enum revelation revelation)
 {
 	const unsigned validators = oracle_validator_hosts();
@@ -484,7 +483,7 @@ unsigned losses_return_to_snapshots(enum revelation revelation)
 	stop_abandoned_observers();
 	resume_network(RISK_ROLLBACK, NULL);
 	liveness_check_finality();
-	check_reported_gaps(informed);
+	losses_check_reported_gaps(informed);
 	clients_repeat_lost_probes(witness);
 	oracle.lost.height = oracle.may_lose_from = 0;
 	holds_end_accident();

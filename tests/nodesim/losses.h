@@ -39,6 +39,11 @@ enum revelation {
  * confirm. Returns the hosts that have received evidence. */
 unsigned losses_return_to_snapshots(enum revelation revelation);
 
+/* The gap in `node.status` of these hosts must cover the lost blocks. It can be
+ * longer than the ledger's, which omits blocks that were signed without
+ * evidence. */
+void losses_check_reported_gaps(unsigned members);
+
 /* A random loss in a running network. The first host keeps the ledger. */
 void losses_inject(bool may_lose_blocks);
 /* A part of the verdict, which starts with a comma; or empty. */

@@ -118,26 +118,36 @@ static void outdate_all_hosts(void)
 	}
 }
 
-/* The first new block is older than the last confirmation, but is not lost. */
-DIRECTED_TEST(a_late_confirmation_reports_an_unrecorded_gap)
+/* Two new blocks are older than the last confirmation, but are not lost. */
+static void confirm_late(uint32_t protocol)
 {
 	struct host *late = &hosts[FOUNDERS - 1];
-	struct history_gap gap = {0};
 
-	start_with_storage(PROTOCOL_HISTORY_GAPS - 1, FOUNDERS);
+	start_with_storage(protocol, FOUNDERS);
 	remote.pauses_uploads = true;
 	outdate_all_hosts();
 	task_sleep(RESUME_PATIENCE);
 	for (struct host *h = hosts; h < late; h++)
 		EXPECT(operator_resume(h) == ERR_OK);
 	for (struct host *h = hosts; h < late; h++)
-		network_stall(h, late, sim.now + 3 * SECOND);
+		network_stall(h, late, sim.now + 8 * SECOND);
 	EXPECT(AWAIT(oracle.lost.height > 0, 2 * SECOND));
+	finalise(hosts, 1);
+	EXPECT(oracle.height > oracle.lost.height &&
+	       commit_final_height(late->node) < oracle.lost.height);
 	EXPECT(operator_resume(late) == ERR_OK);
 	EXPECT(liveness_check_finality());
-	lost_history_local_gap(late->node, &gap);
-	EXPECT(gap.from_ms <= oracle.lost.from_ms &&
-	       gap.until_ms >= oracle.lost.until_ms);
+	losses_check_reported_gaps(host_bit(late));
+}
+
+DIRECTED_TEST(a_late_confirmation_reports_an_unrecorded_gap)
+{
+	confirm_late(PROTOCOL_HISTORY_GAPS - 1);
+}
+
+DIRECTED_TEST(a_late_confirmation_reports_the_recorded_gap)
+{
+	confirm_late(PROTOCOL_VERSION);
 }
 
 /* The first host returns to a snapshot that lacks blocks of its backup. */

@@ -299,8 +299,25 @@ static void compare_with_backups(struct node *n,
 	save(n, block->time_ms, !block->follows_gap);
 }
 
-/* Peers may supply later blocks, so only the first new block shows the bounds
- * of a gap that the ledger does not record. */
+/* Lost blocks that peers have supplied shorten the gap. A block from after the
+ * start of this process may be a new one instead, because a quorum can continue
+ * before this node's operator confirms. A gap that the ledger does not record
+ * then keeps its start. */
+static void close_gap(struct node *n, uint64_t until_ms)
+{
+	struct recovery_file *f = &n->recovery.saved;
+	const uint64_t last_ms = ledger_last_block(n->ledger)->time_ms;
+
+	f->is_gap_local = gap_last(ledger_governance(n->ledger)).until_ms <=
+			  f->gap_from_ms;
+	if (!f->is_gap_local || last_ms < started_ms(n))
+		f->gap_from_ms = last_ms;
+	f->gap_until_ms = until_ms;
+	recovery_save(n);
+}
+
+/* Peers may supply later blocks, so a saved gap stays open until the first
+ * block after its end. */
 void lost_history_on_block(struct node *n, const struct ledger_block *block)
 {
 	const struct history_gap gap = saved_gap(n);
@@ -324,13 +341,8 @@ void lost_history_on_block(struct node *n, const struct ledger_block *block)
 	if (parent_ms < gap.from_ms || parent_ms >= gap.until_ms ||
 	    block->follows_gap || n->recovery.saved.is_gap_local)
 		return;
-	/* A quorum may have made the first new block before this node's
-	 * operator confirmed the rollback. */
-	if (block->time_ms >= gap.until_ms ||
-	    (!block->seals && block->time_ms >= started_ms(n)))
-		save(n, MAX(block->time_ms, gap.until_ms),
-		     gap_last(ledger_governance(n->ledger)).until_ms <=
-			     gap.from_ms);
+	if (block->time_ms >= gap.until_ms)
+		close_gap(n, block->time_ms);
 	else if (block->seals)
 		discard_gap(n);
 }
