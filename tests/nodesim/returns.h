@@ -16,9 +16,9 @@ void returns_cancel(struct host *h);
  * operator then follows. Any other node must continue without help. Returns
  * whether the node had abandoned blocks. */
 bool returns_check(struct host *h);
-/* Whether `h` is an observer, and a node is returning after a rollback that the
- * ledger does not record. The observer then cannot determine that this node's
- * validator set is abandoned. */
+/* Whether `h` is an observer, a node is returning, and the run has had a
+ * rollback that the ledger does not record. The observer may then be unable to
+ * determine that this node's validator set is abandoned. */
 bool returns_can_mislead(const struct host *h);
 
 #endif

@@ -300,7 +300,7 @@ static void compare_with_backups(struct node *n,
 }
 
 /* Lost blocks that peers have supplied shorten the gap. A block from after the
- * start of this process may be a new one instead, because a quorum can continue
+ * start of this process may be a new block, because a quorum can continue
  * before this node's operator confirms. A gap that the ledger does not record
  * then keeps its start. */
 static void close_gap(struct node *n, uint64_t until_ms)
@@ -316,8 +316,8 @@ static void close_gap(struct node *n, uint64_t until_ms)
 	recovery_save(n);
 }
 
-/* Peers may supply later blocks, so a saved gap stays open until the first
- * block after its end. */
+/* Peers may supply later blocks, so a saved gap stays open until a block has
+ * reached its end, or has replaced the validator set. */
 void lost_history_on_block(struct node *n, const struct ledger_block *block)
 {
 	const struct history_gap gap = saved_gap(n);
