@@ -11,6 +11,9 @@
 
 /* The highest version that this program supports. */
 #define PROTOCOL_VERSION 12u
+/* Clients advise an upgrade below this version, and explain its rules. The
+ * later versions only add rules that a network has to switch on. */
+#define PROTOCOL_VERSION_ADVISED 12u
 /* The version of a network whose genesis names none. */
 #define PROTOCOL_VERSION_FIRST 1u
 

@@ -101,7 +101,11 @@ enum err rpc_EXPOSURE_GET_handler(struct rpc_call *call)
 		clock_span_ms(now_ms, call_number(call, "starts_ms", 0)),
 		clock_span_ms(now_ms, call_number(call, "ends_ms", 0))};
 	struct exposure x =
-		exposure_of(call_governance(call), last_height(call), dates);
+		exposure_of(call_governance(call), last_height(call),
+			    json_get_flag(call->params, "newest")
+				    ? PROTOCOL_VERSION
+				    : PROTOCOL_VERSION_ADVISED,
+			    dates);
 
 	if (x.needs_upgrade)
 		x.action.upgrade.build = own_build(call);
@@ -176,7 +180,8 @@ void put_exposure(json_t *health, const struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
 	const struct exposure x =
-		exposure_of(g, last_height(call), (struct vote_offsets){0});
+		exposure_of(g, last_height(call), PROTOCOL_VERSION_ADVISED,
+			    (struct vote_offsets){0});
 	char submitted[64] = "";
 
 	if (!x.needs_upgrade && !x.needs_protection)

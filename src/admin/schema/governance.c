@@ -48,11 +48,15 @@ static const struct rpc_param EXPOSURE_GET_PARAMS[] = {
 	 "(default: after the delay of the type)"},
 	{"ends_ms", RPC_NUMBER, false,
 	 "Chosen end of that vote (default: after the period of the type)"},
+	{"newest", RPC_BOOL, false,
+	 "Report every protocol version below the newest as `needs_upgrade` "
+	 "(default: only versions below 12, which have known risks)"},
 	PARAMS_END};
 
 static const struct rpc_field EXPOSURE_GET_RESULT[] = {
 	{"needs_upgrade", "boolean", UNIT_NONE,
-	 "Whether the protocol version is below the newest"},
+	 "Whether the protocol version is below 12 or, with `newest`, below "
+	 "the newest"},
 	{"needs_protection", "boolean", UNIT_NONE,
 	 "Whether the network has one vote per member without "
 	 "`members.protection`"},

@@ -48,7 +48,7 @@ bool explain_newest_rules(struct cli *cli)
 	static bool is_noted;
 	const uint64_t protocol = rules_protocol(cli);
 
-	if (protocol >= PROTOCOL_VERSION)
+	if (protocol >= PROTOCOL_VERSION_ADVISED)
 		return true;
 	if (protocol > 0 && !is_noted) {
 		is_noted = true;

@@ -10,8 +10,9 @@
 
 #include <stdio.h>
 
-/* Whether the network has the newest rules, so that an explanation of them is
- * true. Otherwise, one note per process on stderr leads to the upgrade. */
+/* Whether the network has the newest rules of the register, so that an
+ * explanation of them is true. Otherwise, one note per process on stderr leads
+ * to the upgrade. */
 bool explain_newest_rules(struct cli *cli);
 
 /* Print who can stop or repeat a key replacement, each line after `indent`.

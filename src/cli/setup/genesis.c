@@ -510,7 +510,7 @@ static void show_genesis(struct cli *cli, const json_t *o)
 	printf("%s: network %s, created %s\n", json_get_text(o, "file"),
 	       json_get_text(o, "chain_id"),
 	       show_time(json_get_number(o, "time_ms")));
-	if (protocol != PROTOCOL_VERSION)
+	if (protocol < PROTOCOL_VERSION_ADVISED || protocol > PROTOCOL_VERSION)
 		printf("The network starts with protocol version %" PRIu64
 		       "; this program supports up to version %u.\n",
 		       protocol, PROTOCOL_VERSION);

@@ -130,7 +130,7 @@ static bool is_founding(const struct cli *cli, const struct genesis *genesis,
 {
 	return !cli_option(cli, "genesis") ||
 	       ((founders->count > 0 || setup_validator(genesis, node)) &&
-		genesis->protocol == PROTOCOL_VERSION &&
+		genesis->protocol >= PROTOCOL_VERSION_ADVISED &&
 		clock_span_ms(genesis->time_ms, clock_wall_ms()) < FOUNDING_MS);
 }
 

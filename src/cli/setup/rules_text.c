@@ -388,7 +388,8 @@ static json_t *describe_office(const struct office_rules *r)
 
 json_t *rules_in_words(const struct genesis *g)
 {
-	if (g->protocol != PROTOCOL_VERSION)
+	if (g->protocol < PROTOCOL_VERSION_ADVISED ||
+	    g->protocol > PROTOCOL_VERSION)
 		return json_array();
 
 	json_t *list = g->token.source	       ? token_rules(g)

@@ -30,8 +30,8 @@ bool newest_version_is_requested(struct cli *cli)
 static int fetch(struct cli *cli, const struct payload_submit *s, json_t **out)
 {
 	json_t *params =
-		json_pack("{sIsI}", "starts_ms", (json_int_t)s->starts_ms,
-			  "ends_ms", (json_int_t)s->ends_ms);
+		json_pack("{sIsIsb}", "starts_ms", (json_int_t)s->starts_ms,
+			  "ends_ms", (json_int_t)s->ends_ms, "newest", true);
 
 	struct admin_error error;
 	const enum err e = cli->remote

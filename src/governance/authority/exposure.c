@@ -113,8 +113,8 @@ static bool proposes(const struct governance *g, const struct entry *e,
 	if (actions.count != 1 || actions.list->kind != x->action.kind)
 		return false;
 	if (x->needs_upgrade)
-		return actions.list->upgrade.version ==
-			       x->action.upgrade.version &&
+		return actions.list->upgrade.version >= x->wanted &&
+		       actions.list->upgrade.version <= PROTOCOL_VERSION &&
 		       can_activate(g, &e->p, actions.list->upgrade.height,
 				    height);
 	return governance_param_find_bytes(actions.list->parameter.key) ==
@@ -131,20 +131,21 @@ static uint32_t find_proposal(const struct governance *g,
 }
 
 struct exposure exposure_of(const struct governance *g, uint64_t height,
-			    struct vote_offsets dates)
+			    uint32_t wanted, struct vote_offsets dates)
 {
 	static const uint8_t KEY[] = "members.protection";
 	const uint32_t protocol = governance_protocol(g, height + 1);
 	struct exposure x = {
 		.protocol = protocol,
-		.needs_upgrade = protocol < PROTOCOL_VERSION,
+		.wanted = wanted,
+		.needs_upgrade = protocol < wanted,
 		.lacks_thresholds = protocol < PROTOCOL_REQUIRED_THRESHOLDS,
 		.needs_protection =
 			governance_counts_heads(g) && !protection_applies(g),
 	};
 
 	if (x.needs_upgrade) {
-		x.has_remedy = g->settings.upgrade.version < PROTOCOL_VERSION;
+		x.has_remedy = g->settings.upgrade.version < wanted;
 		x.type = TYPE_TECHNICAL;
 		x.action = (struct action){
 			ACTION_UPGRADE,

@@ -10,7 +10,8 @@
 
 struct exposure {
 	uint32_t protocol;     /* of the next block */
-	bool needs_upgrade;    /* to the newest version */
+	uint32_t wanted;       /* the lowest version that needs no upgrade */
+	bool needs_upgrade;    /* the remedy names the newest version */
 	bool lacks_thresholds; /* SPEC authority 1.1 */
 	bool needs_protection;
 	/* False if nothing is needed, or if the next step is scheduled. */
@@ -27,9 +28,10 @@ struct vote_offsets {
 	uint64_t starts_ms, ends_ms;
 };
 
-/* `height` is that of the last block. */
+/* `height` is that of the last block. A network needs an upgrade if its
+ * protocol version is below `wanted`. */
 struct exposure exposure_of(const struct governance *g, uint64_t height,
-			    struct vote_offsets dates);
+			    uint32_t wanted, struct vote_offsets dates);
 
 /* The time in which an idle network makes `blocks`, at most UINT64_MAX. */
 uint64_t exposure_idle_ms(uint64_t blocks, uint64_t heartbeat_ms);

@@ -2,7 +2,7 @@
 import { connectThrough } from "../protocol/client.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { persist, READ_PATIENCE_MS, request } from "../protocol/http.js";
-import { PROTOCOL_MEMBERS, PROTOCOL_VERSION } from "../protocol/network.js";
+import { PROTOCOL_MEMBERS } from "../protocol/network.js";
 import { findPendingMember } from "../protocol/pending-key.js";
 import { access } from "./access.js";
 import { adoptRootStorage } from "./base.js";
@@ -41,6 +41,8 @@ const PROTOCOL_OFFICES = 10;
 const PROTOCOL_TREASURY_CALLS = 11;
 /** A meeting can elect a named office at any time: SPEC meetings 4. */
 const PROTOCOL_MEETING_TERMS = 12;
+/** Later versions only add rules that a network has to switch on, so nobody is advised to upgrade. */
+const PROTOCOL_ADVISED = 12;
 /** List votes, new links and pending keys: SPEC authority 2.2. */
 const PROTOCOL_LIST_VOTES = 12;
 
@@ -86,7 +88,7 @@ export const hasPacedRecovery = since(PROTOCOL_PACED_RECOVERY);
 export const hasOffices = since(PROTOCOL_OFFICES);
 export const hasTreasuryCalls = since(PROTOCOL_TREASURY_CALLS);
 export const hasMeetingTerms = since(PROTOCOL_MEETING_TERMS);
-export const hasNewestRules = since(PROTOCOL_VERSION);
+export const hasNewestRules = since(PROTOCOL_ADVISED);
 
 /** The ledger refuses the delegations of former members. */
 export const mayDelegate = () => ["member", "outside"].includes(session.me?.state ?? "");
