@@ -9,4 +9,4 @@ images:
   # Replace the new name and tag with those of the image that you have pushed.
   - name: localhost/bcai-gov
     newName: registry.example/bcai-gov
-    newTag: 0.7.0
+    newTag: 0.8.0

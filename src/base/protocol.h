@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 /* The highest version that this program supports. */
-#define PROTOCOL_VERSION 12u
+#define PROTOCOL_VERSION 13u
 /* Clients advise an upgrade below this version, and explain its rules. The
  * later versions only add rules that a network has to switch on. */
 #define PROTOCOL_VERSION_ADVISED 12u
@@ -328,5 +328,10 @@ uint32_t protocol_version_supported(void);
 /* power.supply states the size of a collection without totalSupply(). SPEC
  * token-power 3.1. */
 #define PROTOCOL_STATED_SUPPLY 12u
+
+/* --- Version 13 --- */
+
+/* The parameter vote.early_end. SPEC governance 7. */
+#define PROTOCOL_EARLY_END 13u
 
 #endif

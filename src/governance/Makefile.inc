@@ -183,6 +183,9 @@ libgovernance_a_SOURCES = \
 	src/governance/proposals/deadlines.c src/governance/proposals/deadlines.h \
 	src/governance/proposals/deposit.c \
 	src/governance/proposals/execute.c src/governance/proposals/execute.h \
+	src/governance/proposals/early_end.c \
+	src/governance/proposals/early_end.h \
+	src/governance/proposals/parameters.h \
 	src/governance/proposals/halt.c \
 	src/governance/proposals/halt.h \
 	src/governance/proposals/slots.c src/governance/proposals/slots.h \

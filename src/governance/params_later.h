@@ -15,6 +15,7 @@
 #include "governance/hidden/parameters.h"
 #include "governance/members/parameters.h"
 #include "governance/power/parameters.h"
+#include "governance/proposals/parameters.h"
 #include "governance/statute_parameters.h"
 
 /* X is as in param_info.h.
@@ -27,7 +28,8 @@
 	PARAM_OFFICES_TABLE(X)                                                 \
 	PARAM_HIDDEN_TABLE(X)                                                  \
 	PARAM_POWER_TABLE(X)                                                   \
-	PARAM_AUTHORITY_TABLE(X)
+	PARAM_AUTHORITY_TABLE(X)                                               \
+	PARAM_EARLY_END_TABLE(X)
 
 /* X is as in network_params.h. */
 #define NETWORK_PARAM_LATER_TABLE(X)

@@ -128,12 +128,25 @@ static void require_majority(struct governance_params *p)
 	p->value[PARAM_PROPOSAL_DEPOSIT] = 0;
 }
 
+/* Without a delay, stake that is still maturing would let a proposer choose the
+ * voters. A founder whose ballot was never needed has no history of votes, and
+ * must not count as a surge. */
+static void decide_early(struct governance_params *p)
+{
+	p->value[PARAM_VOTE_EARLY_END] = 1;
+	p->value[PARAM_STAKE_MATURITY_MS] = 0;
+	p->value[PARAM_DETECT_SURGE_SHARE] = BP_ONE;
+	set_for_all_types(p, PARAM_TYPE_DELAY_MS, 0);
+	p->value[type_param(TYPE_CONSTITUTIONAL, PARAM_TYPE_TIMELOCK_MS)] =
+		MS_DAY;
+}
+
 /* doc/concepts.md gives the reason for each value. */
 void preset_apply_founding(struct genesis *genesis, enum preset preset)
 {
 	struct governance_params *p = &genesis->governance;
 
-	assert(genesis->protocol == PROTOCOL_VERSION);
+	assert(genesis->protocol >= PROTOCOL_VERSION_ADVISED);
 	p->value[PARAM_TRUSTEE_WORK] = NEW_WORK_PER_MS;
 	if (p->value[PARAM_MEMBERS_EQUAL]) {
 		p->value[PARAM_MEMBERS_PROTECTION] = 1;
@@ -142,7 +155,10 @@ void preset_apply_founding(struct genesis *genesis, enum preset preset)
 		return;
 	}
 	set_for_all_types(p, PARAM_TYPE_MECHANISM, MECHANISM_TOKEN);
-	if (preset != PRESET_TOKENS && !genesis->token.source &&
-	    is_small(genesis))
-		require_majority(p);
+	if (preset == PRESET_TOKENS || genesis->token.source ||
+	    !is_small(genesis))
+		return;
+	require_majority(p);
+	if (genesis->protocol >= PROTOCOL_EARLY_END)
+		decide_early(p);
 }

@@ -1,4 +1,5 @@
 #include "governance/internal.h"
+#include "governance/proposals/early_end.h"
 
 #include "base/arena.h"
 #include "governance/detectors/detect_payload.h"
@@ -426,12 +427,16 @@ static size_t detect_closing(const struct governance *g, const struct entry *e,
 	return detect_end(&end, fired);
 }
 
-static bool may_delay(const struct watch *w, const struct alert *fired,
-		      size_t count)
+/* An extension lets members answer an alert, which no further ballot can do
+ * once the vote is settled. */
+static bool may_delay(const struct entry *e,
+		      const struct governance_params *params,
+		      const struct alert *fired, size_t count)
 {
 	for (size_t i = 0; i < count; i++)
 		if (detector_may_delay(fired[i].kind))
-			return !w->delayed;
+			return !e->watching.watch->delayed &&
+			       !early_end_is_due(params, &e->p);
 	return false;
 }
 
@@ -443,7 +448,8 @@ bool watch_would_delay(const struct governance *g, const struct entry *e,
 	struct alert fired[DETECT_END_MAX];
 
 	copy.watching.watch = &w;
-	return may_delay(&w, fired, detect_closing(g, &copy, params, fired));
+	return may_delay(&copy, params, fired,
+			 detect_closing(g, &copy, params, fired));
 }
 
 bool watch_closing(struct governance *g, struct entry *e)
@@ -451,7 +457,8 @@ bool watch_closing(struct governance *g, struct entry *e)
 	struct watch *w = e->watching.watch;
 	struct alert fired[DETECT_END_MAX];
 	const size_t count = detect_closing(g, e, &g->params, fired);
-	const bool delay = may_delay(w, fired, count) && vote_delay(g, e);
+	const bool delay =
+		may_delay(e, &g->params, fired, count) && vote_delay(g, e);
 
 	w->delayed |= delay;
 	for (size_t i = 0; i < count; i++) {

@@ -7,6 +7,7 @@
 #include "governance/meetings/meeting.h"
 #include "governance/offices/founding.h"
 #include "governance/proposals/dates.h"
+#include "governance/proposals/early_end.h"
 
 /* With fewer marks than seats, a majority may be unable to give enough
  * candidates the support that they need. */
@@ -63,7 +64,8 @@ static uint64_t delay_of(const struct governance *g, const struct office *o,
 		governance_param_type(&g->params, type, PARAM_TYPE_VOTING_MS);
 	uint64_t least_ms = o->rules.nomination_ms;
 
-	if (least_ms == 0 && protection_applies(g))
+	if (least_ms == 0 &&
+	    (protection_applies(g) || early_end_is_enabled(&g->params)))
 		least_ms = voting_ms < DEFAULT_NOMINATION_MS
 				   ? voting_ms
 				   : DEFAULT_NOMINATION_MS;

@@ -195,7 +195,7 @@ static bool extend_proposal(struct governance *g, struct entry *e)
 	/* A countdown has its own rule for outages. */
 	if (takes_nominations || item_is_closing(p))
 		return true;
-	/* An emergency vote whose outcome is settled ends 1 ms later. */
+	/* A vote that ends because it is settled is due 1 ms later. */
 	if (p->state == STATE_VOTING &&
 	    p->voting_end_ms > later(h->since_ms, 1)) {
 		vote_extend(g, e,

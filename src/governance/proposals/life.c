@@ -16,6 +16,7 @@
 #include "governance/proposals/execute.h"
 #include "governance/offices/offices.h"
 #include "governance/meetings/meetings.h"
+#include "governance/proposals/early_end.h"
 
 uint64_t later(uint64_t time_ms, uint64_t by_ms)
 {
@@ -296,7 +297,12 @@ void pass_vote(struct governance *g, struct entry *e, uint64_t lead,
 static void reject(struct governance *g, struct entry *e,
 		   enum tally_verdict verdict, uint64_t time_ms)
 {
-	const struct tally best = tally_at_best(&e->p.tally);
+	/* After an early end, supporters may not have had time to vote. */
+	const struct tally best =
+		early_end_is_due(&g->params, &e->p)
+			? tally_if_rest_chose(&e->p.tally, &e->p.total.power,
+					      CHOICE_FOR)
+			: tally_at_best(&e->p.tally);
 
 	if (tally_is_far_below_quorum(&best, &e->p.rules, &e->p.total.power))
 		deposit_burn(g, e, g->advance.height);

@@ -1,6 +1,7 @@
 /* When a vote ends: later after a late turn or an alert, at once when nothing
  * can change it any more. */
 #include "governance/internal.h"
+#include "governance/proposals/early_end.h"
 
 static void set_end(struct governance *g, struct entry *e, uint64_t end_ms)
 {
@@ -61,8 +62,28 @@ static void end_early(struct governance *g, struct entry *e, uint64_t time_ms)
 			   later(e->p.voting_start_ms, e->p.rules.voting_ms));
 }
 
+/* A replaced ballot of the same block time can reopen a settled vote. The end
+ * that it had before is not stored, so the vote gets its regular period, and
+ * the extension of a late change of outcome. */
+static void end_if_settled(struct governance *g, struct entry *e,
+			   uint64_t time_ms, bool was_ending)
+{
+	const uint64_t soon = later(time_ms, 1);
+	const uint64_t regular_ms =
+		later(e->p.voting_start_ms, e->p.rules.voting_ms);
+	const uint64_t turn_ms = end_after_turn(&e->p, time_ms);
+
+	if (early_end_is_due(&g->params, &e->p)) {
+		if (e->p.voting_end_ms > soon)
+			set_end(g, e, soon);
+	} else if (was_ending && soon != regular_ms) {
+		prolong_to(g, e, turn_ms > regular_ms ? turn_ms : regular_ms);
+	}
+}
+
 void vote_changed(struct governance *g, struct entry *e, uint64_t time_ms)
 {
+	const bool was_ending = e->p.voting_end_ms == later(time_ms, 1);
 	bool passing =
 		tally_would_pass(&e->p.tally, &e->p.rules, &e->p.total.power);
 
@@ -71,10 +92,13 @@ void vote_changed(struct governance *g, struct entry *e, uint64_t time_ms)
 	if (passing != e->passing) {
 		e->passing = passing;
 		if (!tally_is_unopposed(&e->p.tally, &e->p.rules,
-					&e->p.total.power))
+					&e->p.total.power) &&
+		    !early_end_is_due(&g->params, &e->p))
 			prolong_to(g, e, end_after_turn(&e->p, time_ms));
 	}
-	if (e->p.type == TYPE_EMERGENCY && !proposal_has_fixed_end(&e->p))
+	if (early_end_applies(&g->params, &e->p))
+		end_if_settled(g, e, time_ms, was_ending);
+	else if (e->p.type == TYPE_EMERGENCY && !proposal_has_fixed_end(&e->p))
 		end_early(g, e, time_ms);
 }
 

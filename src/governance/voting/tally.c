@@ -344,15 +344,11 @@ bool tally_is_far_below_quorum(const struct tally *t, const struct rules *rules,
 	return false;
 }
 
-/* Whatever is not cast by its owner's own ballot may still go anywhere. If the
- * result stands when all of it goes against it, it is settled: in favour is
- * the best that can happen to a proposal, against the worst. */
-bool tally_is_settled(const struct tally *t, const struct rules *rules,
-		      const struct power *total)
+struct tally tally_if_rest_chose(const struct tally *t,
+				 const struct power *total, enum choice choice)
 {
 	struct tally extreme = *t;
 	struct power out = *total;
-	bool now = tally_would_pass(t, rules, total);
 
 	for (size_t c = 0; c < CHOICES; c++) {
 		struct power cast = t->choice[c].power;
@@ -364,13 +360,25 @@ bool tally_is_settled(const struct tally *t, const struct rules *rules,
 	}
 	/* What is carried is part of that: its owners may take it back. */
 	memset(extreme.carried, 0, sizeof(extreme.carried));
+	power_add(&extreme.choice[choice - 1].power, &out);
+	return extreme;
+}
+
+/* The outcome is settled if it remains when all other power goes against it: in
+ * favour is the best that can happen to a proposal, against the worst. */
+bool tally_is_settled(const struct tally *t, const struct rules *rules,
+		      const struct power *total)
+{
+	const bool now = tally_would_pass(t, rules, total);
+	const struct tally extreme = tally_if_rest_chose(
+		t, total, now ? CHOICE_AGAINST : CHOICE_FOR);
+	struct tally own = *t;
+
 	/* If ballots against help to reach the quorum, staying away may be the
 	 * stronger way to stop a proposal. */
-	if (now && !tally_would_pass(&extreme, rules, total))
+	memset(own.carried, 0, sizeof(own.carried));
+	if (now && !tally_would_pass(&own, rules, total))
 		return false;
-	power_add(
-		&extreme.choice[(now ? CHOICE_AGAINST : CHOICE_FOR) - 1].power,
-		&out);
 	return tally_would_pass(&extreme, rules, total) == now;
 }
 

@@ -158,6 +158,10 @@ bool tally_would_pass(const struct tally *t, const struct rules *rules,
  * because it passes and nobody has voted against. */
 bool tally_is_unopposed(const struct tally *t, const struct rules *rules,
 			const struct power *total);
+/* The tally if all power that has not itself voted, including delegated power,
+ * went to `choice`. */
+struct tally tally_if_rest_chose(const struct tally *t,
+				 const struct power *total, enum choice choice);
 /* No power that has not itself voted can change whether it passes, if the
  * ballots stand. */
 bool tally_is_settled(const struct tally *t, const struct rules *rules,

@@ -10,7 +10,7 @@ import { hash } from "./hash.js";
 /** @import { Header, Validator } from "./certificates.js" */
 
 /** The highest version that this release supports, as in src/base/protocol.h. */
-export const PROTOCOL_VERSION = 12;
+export const PROTOCOL_VERSION = 13;
 const VALIDATORS_MAX = 128;
 const LINEAGE_MAX = 8;
 /** The version with names, the register, dates and ballots that name ids. */

@@ -9,6 +9,7 @@
 #include "governance/hidden/parameters.h"
 #include "governance/members/parameters.h"
 #include "governance/power/parameters.h"
+#include "governance/proposals/parameters.h"
 #include "governance/statute_parameters.h"
 
 #define PARAM_LATER_TABLE(X)                                                   \
@@ -20,6 +21,7 @@
 	PARAM_HIDDEN_TABLE(X)                                                  \
 	PARAM_POWER_TABLE(X)                                                   \
 	PARAM_AUTHORITY_TABLE(X)                                               \
+	PARAM_EARLY_END_TABLE(X)                                               \
 	X(LATER_SAMPLE, "later.sample", MS, 0, 100, 7, 50, 0, EMERGENCY,       \
 	  GLOBAL, ON_OTHER, NEEDS_NONE, BY_EMERGENCY, 1000,                    \
 	  "what nobody thought of before")

@@ -1,0 +1,39 @@
+#include "governance/proposals/early_end.h"
+
+#include "governance/internal.h"
+
+bool early_end_is_enabled(const struct governance_params *params)
+{
+	return params->value[PARAM_VOTE_EARLY_END] &&
+	       !params->value[PARAM_MEMBERS_EQUAL] &&
+	       !params->value[PARAM_POWER_TOKEN];
+}
+
+bool early_end_applies(const struct governance_params *params,
+		       const struct proposal *p)
+{
+	return early_end_is_enabled(params) && p->ends_ms == 0 &&
+	       !proposal_is_hidden(p) && !proposal_is_election(p);
+}
+
+bool early_end_is_due(const struct governance_params *params,
+		      const struct proposal *p)
+{
+	return early_end_applies(params, p) &&
+	       tally_is_settled(&p->tally, &p->rules, &p->total.power);
+}
+
+/* The record does not store why voting ended. Only an early end moves the end
+ * before the regular one, but an emergency vote has that rule without the flag.
+ * A vote can also be settled while it is extended. */
+bool early_end_has_occurred(const struct governance_params *params,
+			    const struct proposal *p)
+{
+	const uint64_t regular_ms =
+		later(p->voting_start_ms, p->rules.voting_ms);
+
+	if (!proposal_was_opened(p) || p->voting_end_ms == regular_ms)
+		return false;
+	return (p->voting_end_ms < regular_ms && p->type != TYPE_EMERGENCY) ||
+	       early_end_is_due(params, p);
+}

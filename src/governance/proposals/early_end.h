@@ -1,0 +1,28 @@
+/* The early end of a settled vote, which the parameter vote.early_end enables.
+ * SPEC governance 7.
+ *
+ * These functions only answer questions; prolong.c moves the end. */
+#ifndef BCAI_GOVERNANCE_PROPOSALS_EARLY_END_H
+#define BCAI_GOVERNANCE_PROPOSALS_EARLY_END_H
+
+#include "governance/params.h"
+#include "governance/proposals/proposal.h"
+
+/* Whether the flag is set and has an effect on this kind of network. */
+bool early_end_is_enabled(const struct governance_params *params);
+
+/* Whether the ballot that settles this vote will end it. */
+bool early_end_applies(const struct governance_params *params,
+		       const struct proposal *p);
+
+/* Whether the early end applies, and the tally of this opened vote is settled.
+ */
+bool early_end_is_due(const struct governance_params *params,
+		      const struct proposal *p);
+
+/* Whether the voting period was cut short because the vote was settled. It is
+ * true from the settling ballot on. */
+bool early_end_has_occurred(const struct governance_params *params,
+			    const struct proposal *p);
+
+#endif
