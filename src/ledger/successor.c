@@ -49,6 +49,9 @@ static void take_rules(struct genesis *out, const struct governance *g)
 
 	settings_pending_params(&out->governance, governance_params(g), s);
 	revert_unratified(out, g);
+	/* A vote can set this value without a token, but a genesis cannot. */
+	if (!out->governance.value[PARAM_POWER_TOKEN])
+		out->governance.value[PARAM_POWER_SUPPLY] = 0;
 	out->network = s->network;
 	for (size_t i = 0; i < NETWORK_PARAM_COUNT; i++)
 		if (s->network_change[i].pending)

@@ -6,6 +6,7 @@
 #include "governance/meetings/meeting.h"
 #include "governance/members/members.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -109,6 +110,13 @@ static void get_status(void *twin, struct admin_status *out)
 	(void)out;
 }
 
+static void describe_refusal(void *twin, char *out, size_t size,
+			     struct bytes reason)
+{
+	(void)twin;
+	(void)snprintf(out, size, "a reason of %zu bytes", reason.size);
+}
+
 /* The caller frees the response, which is the result or the error. */
 static char *run_query(struct twin *twin, const char *method,
 		       const json_t *params)
@@ -119,6 +127,7 @@ static char *run_query(struct twin *twin, const char *method,
 		.evidence = get_no_evidence,
 		.closed_ready = refuse_closed_ballots,
 		.status = get_status,
+		.describe_refusal = describe_refusal,
 	};
 	const enum rpc_method_id id = rpc_method_find(method, strlen(method));
 	struct admin_server server = {.backend = &BACKEND, .ctx = twin};

@@ -494,7 +494,7 @@ static void succeed(struct walk *w)
 	memcpy(next->chain_id, old->chain_id, sizeof(old->chain_id));
 	memcpy(next->validators, old->validators, sizeof(old->validators));
 	next->validator_count = old->validator_count;
-	next->protocol = PROTOCOL_SUCCESSORS;
+	next->protocol = w->options->protocol_max;
 	next->time_ms = w->block.time_ms + 1 + dice_roll(&w->dice, 60000);
 	twins_require(&before,
 		      !successor_derive(next, old, w->ledger, &why) &&
