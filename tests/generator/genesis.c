@@ -221,6 +221,9 @@ void generator_genesis(struct generator *gen, struct genesis *out)
 	shorten_periods(gen, out);
 	if (out->protocol >= PROTOCOL_REQUIRED_THRESHOLDS && gen_one_in(gen, 2))
 		vary_thresholds(gen, out);
+	if (out->protocol >= PROTOCOL_EARLY_END)
+		out->governance.value[PARAM_VOTE_EARLY_END] =
+			gen_one_in(gen, 2);
 	add_nodes(gen, out);
 	fill_offices(gen, out);
 	protect_members(gen, out);

@@ -317,6 +317,8 @@ UNIT_GOVERNANCE = \
 	tests/unit/governance/test_governance_delegate.c \
 	tests/unit/governance/test_governance_demo.c \
 	tests/unit/governance/test_governance_detect.c \
+	tests/unit/governance/test_early_end.c \
+	tests/unit/governance/test_early_end_property.c \
 	tests/unit/governance/test_governance_ends.c \
 	tests/unit/governance/test_governance_execute.c \
 	tests/unit/governance/test_governance_halt.c \
