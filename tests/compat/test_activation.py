@@ -10,8 +10,10 @@ from lib import invariants
 from lib.app import WARNING, App, run
 from lib.basics import wait_until
 from lib.chain_network import SharedClock, open_chains, wait_final, wait_outcome
+from lib.community import proposal_number
 from lib.context import Context
 from lib.evm import COIN
+from lib.procedure import Page, Party
 from lib.recorded import RecordedNetwork, compare_answers, recorded_answers, stored_networks
 from lib.remote import Member, wait_proven
 from lib.stored_business import BUSINESS, Business, kind_of, voters
@@ -220,4 +222,56 @@ def test_stored_network_crosses_the_activation(context: Context, record: str) ->
             business.finish_rest(net)
             count_vote(net, business, number)
         read_everywhere(record, member, app, business.changing)
+    replay(net)
+
+
+@pytest.mark.slow
+def test_network_of_protocol_12_enables_the_early_end(context: Context) -> None:
+    """The network of release 0.7.0 is not urged to upgrade. It follows UPGRADING.md to the early
+    end of votes, and replays from the genesis."""
+    business = BUSINESS[""]
+    clock = SharedClock(context)
+    net = RecordedNetwork(context, "d765949", needs_chain=False, stagger_ms=300, clock=clock)
+    clock.chains += net.chains
+    for node in net.nodes:
+        node.wait_ready(60)
+    open_chains(net)
+    node = net.nodes[0]
+    assert version_in_force(net) == 12
+    assert node.rpc("exposure.get") == {
+        "needs_upgrade": False, "needs_protection": False, "remedy": None}
+    assert "exposure" not in node.rpc("node.health")
+    assert "vote.early_end" not in node.cli("params", expect=0).out
+
+    def is_ended_by_its_ballots(number: int) -> bool:
+        with while_open(net, number):
+            planned = int(node.rpc("proposal.get", proposal=number)["voting_end_ms"])
+            for member in business.members:
+                if int(node.rpc("proposal.get", proposal=number)["voting_end_ms"]) >= planned:
+                    net.vote([str(number), "for"], [member])
+            return int(node.rpc("proposal.get", proposal=number)["voting_end_ms"]) < planned
+
+    schedule_upgrade(net, business)
+    while version_in_force(net) < 13:
+        make_blocks(net, business, 0)
+
+    step = Page("../../UPGRADING.md", {"KEY": business.members[0]}).section(
+        "5. Update the rules and the contracts")
+    with step:
+        number = proposal_number(step.run(Party(net.build, net.keys, node.folder),
+                                          "proposal submit"))
+    assert not is_ended_by_its_ballots(number)
+    net.end_vote(number)
+    net.wait_state(number, "executed", seconds=120)
+
+    def flag() -> dict[str, Any]:
+        return next(row for row in node.rpc("params.list")["params"]
+                    if row["name"] == "vote.early_end")
+    if flag()["pending_from_ms"]:
+        net.move_on(max(0, int(flag()["pending_from_ms"]) / 1000 - time.time() - net.ahead))
+    wait_until("the flag is in force", 60, lambda: flag()["value"] == "1")
+
+    number = submit(net, business)
+    assert is_ended_by_its_ballots(number)
+    net.wait_state(number, "passed", seconds=60)
     replay(net)

@@ -7,7 +7,7 @@ from lib.recorded import RECORDS, records_with
 
 # Releases whose record was written by an earlier commit with the same formats and names.
 RECORDED_BY = {"211e03f": "6d9c567", "3c6a407": "598f045", "80a67f0": "d0b517d",
-               "eb2d6ce": "155f087", "c2382f6": "d765949"}
+               "eb2d6ce": "155f087", "b3376c4": "d765949"}
 
 
 def released_records() -> list[str]:

@@ -10,7 +10,7 @@ import tempfile
 from lib.basics import Failure, Skip
 
 FIRST = "f22af8d85a777e9cfc8e1f1d85f97d8cb5c64add"
-PREVIOUS = "eb2d6ceb063fd0b9763a87ff0a13e3f3b08979f1"
+PREVIOUS = "b3376c41a4c5df7ae57fcf355216adc3e26084a1"
 PROGRAMS = ["bcai-gov", "bcai-govd"]
 
 # Run git at the top level, because in a subdirectory (such as an unpacked
