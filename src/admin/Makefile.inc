@@ -9,6 +9,7 @@ libadmin_a_SOURCES = \
 	src/admin/json/count_json.c src/admin/json/count_json.h \
 	src/admin/json/marks_json.c src/admin/json/marks_json.h \
 	src/admin/json/thresholds_json.c src/admin/json/thresholds_json.h \
+	src/admin/json/early_end_json.c src/admin/json/early_end_json.h \
 	src/admin/json/effects_json.c src/admin/json/effects_json.h \
 	src/admin/json/meeting_json.c src/admin/json/meeting_json.h \
 	src/admin/json/office_json.c src/admin/json/office_json.h \

@@ -193,6 +193,8 @@ libgovernance_a_SOURCES = \
 	src/governance/proposals/minutes.c src/governance/proposals/minutes.h \
 	src/governance/proposals/prolong.c \
 	src/governance/proposals/proposal.c src/governance/proposals/proposal.h \
+	src/governance/query/deciding_ballot.c \
+	src/governance/query/deciding_ballot.h \
 	src/governance/query/index.c src/governance/query/index.h \
 	src/governance/query/overview.c \
 	src/governance/query/offers.c src/governance/query/offers.h \

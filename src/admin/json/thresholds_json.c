@@ -2,6 +2,7 @@
 
 #include "governance/authority/forecast.h"
 #include "governance/authority/thresholds.h"
+#include "governance/proposals/early_end.h"
 #include "governance/elections/definition.h"
 
 static json_t *set_value(struct rules set)
@@ -105,6 +106,9 @@ void thresholds_put_preview(json_t *o, const struct governance *g,
 	json_put(o, "raised_types", types_value(raised));
 	if (overridden)
 		json_put(o, "overridden_types", types_value(overridden));
+	json_put_flag(o, "may_end_early",
+		      early_end_is_enabled(governance_params(g)) &&
+			      !actions_are_election(actions));
 }
 
 static bool meets_quorum(const json_t *set)

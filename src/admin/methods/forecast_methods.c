@@ -1,5 +1,6 @@
 /* Handlers of meeting.forecast and proposal.forecast, and the forecast in the
  * results of proposal.get and tally.get. */
+#include "admin/json/early_end_json.h"
 #include "admin/json/meeting_json.h"
 #include "admin/methods/forecast_methods.h"
 #include "base/arena.h"
@@ -48,14 +49,15 @@ static void put_refusals(json_t *o, const struct vote_forecast *f)
 	json_put(o, "new_keys", json_count(f->new_keys));
 }
 
-void put_expected_end(json_t *o, const struct governance *g,
-		      const struct proposal *p)
+void put_end_outlook(json_t *o, const struct governance *g,
+		     const struct proposal *p)
 {
 	const uint64_t end_ms =
 		p->state == STATE_VOTING ? forecast_end_ms(g, p) : 0;
 
 	if (end_ms > p->voting_end_ms)
 		json_put(o, "expected_end_ms", json_u64(end_ms));
+	json_put_early_end(o, p, governance_params(g), governance_settings(g));
 }
 
 /* Until voting opens, the tally refers to the members who have joined, because

@@ -448,7 +448,7 @@ static json_t *summary_value(struct rpc_call *call, const struct proposal *p,
 		json_put_review_in_row(o, governance_review(g, p->number), p);
 	else
 		json_put_review(o, governance_review(g, p->number), p);
-	put_expected_end(o, g, p);
+	put_end_outlook(o, g, p);
 	return o;
 }
 
@@ -636,7 +636,7 @@ enum err rpc_TALLY_GET_handler(struct rpc_call *call)
 	json_put(call->result, "carriers", carriers_value(g, p));
 	put_trustees(call, p);
 	put_forecast(call, p);
-	put_expected_end(call->result, g, p);
+	put_end_outlook(call->result, g, p);
 	return ERR_OK;
 }
 

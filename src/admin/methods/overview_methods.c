@@ -97,7 +97,7 @@ static json_t *vote_value(struct rpc_call *call, uint32_t number)
 		 json_count(index_turnout(governance_index(g), number)));
 	json_put(row, "standing", json_string(standing_of(tally)));
 	json_put(row, "tally", tally);
-	put_expected_end(row, g, p);
+	put_end_outlook(row, g, p);
 	return row;
 }
 

@@ -2,6 +2,7 @@
  * and vote.get. */
 #include "admin/methods/ballot_lookup.h"
 
+#include "admin/json/early_end_json.h"
 #include "admin/methods/hidden_texts.h"
 #include "admin/methods/old_key_values.h"
 #include "admin/methods/power_methods.h"
@@ -192,6 +193,8 @@ static json_t *standing_value(struct rpc_call *call, const struct part *x)
 		 x->has_voted ? ballot_value(call, x) : json_null());
 	json_put(o, "lent", loans_value(call, x));
 	json_put(o, "borrowed", borrowed_value(x));
+	if (s->may_vote)
+		json_put_deciding_choices(o, x->g, x->p, x->account);
 	return o;
 }
 

@@ -3,6 +3,7 @@
 
 #include "admin/methods/power_methods.h"
 #include "admin/json/call_json.h"
+#include "admin/json/early_end_json.h"
 #include "admin/json/election_json.h"
 #include "admin/json/review_json.h"
 #include "admin/proven/compare.h"
@@ -280,6 +281,31 @@ json_t *expect_heading(struct proven *s, const struct proposal *p,
 	return o;
 }
 
+/* The record of a vote lacks the parameters, so they are read only for a claim
+ * that the proposal's own record does not prove. */
+static void expect_early_end(json_t *o, struct proven *s,
+			     const struct proposal *p, const json_t *said)
+{
+	static const char *const FIELDS[] = {"may_end_early", "ended_early",
+					     NULL};
+
+	json_put_early_end(o, p, NULL, NULL);
+	if (!json_get_flag(o, "ended_early") &&
+	    (json_get_flag(said, "may_end_early") ||
+	     json_get_flag(said, "ended_early"))) {
+		struct governance_params params = {0};
+		struct settings settings = {0};
+		struct proposal full = *p;
+		const bool has_params = record_params(s, &params, &settings);
+
+		record_thresholds(s, &full);
+		if (record_params_supplement(s, &params, &settings) &&
+		    has_params)
+			json_put_early_end(o, &full, &params, &settings);
+	}
+	expect_absent(o, said, FIELDS);
+}
+
 static void put_course(json_t *o, struct proven *s, const struct proposal *p,
 		       const json_t *said)
 {
@@ -289,6 +315,7 @@ static void put_course(json_t *o, struct proven *s, const struct proposal *p,
 	json_put(o, "voting_end_ms", json_time(p->voting_end_ms));
 	json_put(o, "ended_ms", json_time(p->ended_ms));
 	json_put(o, "snapshot_height", json_u64(p->snapshot_height));
+	expect_early_end(o, s, p, said);
 }
 
 /* The optional fields of one set of thresholds. */

@@ -59,6 +59,24 @@
 			CSV_OMITTED                                            \
 	}
 
+#define FIELD_MAY_END_EARLY(prefix)                                            \
+	{                                                                      \
+		prefix "may_end_early", "boolean or absent", UNIT_NONE,        \
+			"True if the vote has not ended, and will end before " \
+			"`voting_end_ms` as soon as the remaining voters "     \
+			"cannot change its outcome; otherwise absent",         \
+			CSV_OMITTED                                            \
+	}
+
+#define FIELD_ENDED_EARLY(prefix)                                              \
+	{                                                                      \
+		prefix "ended_early", "boolean or absent", UNIT_NONE,          \
+			"True if voting was cut short because the remaining "  \
+			"voters could not change the outcome; otherwise "      \
+			"absent",                                              \
+			CSV_OMITTED                                            \
+	}
+
 #define FIELD_EXPECTED_END(prefix)                                             \
 	{                                                                      \
 		prefix "expected_end_ms", "time or absent", UNIT_TIME,         \

@@ -186,6 +186,8 @@ static const struct rpc_field NODE_OVERVIEW_RESULT[] = {
 	{"votes[].voting_end_ms", "time", UNIT_TIME,
 	 "Time at which voting ends"},
 	FIELD_EXPECTED_END("votes[]."),
+	FIELD_MAY_END_EARLY("votes[]."),
+	FIELD_ENDED_EARLY("votes[]."),
 	{"votes[].turnout_ppm", "number", UNIT_PPM,
 	 "Voting power cast, in millionths of the eligible total"},
 	{"votes[].standing", "string", UNIT_NONE,

@@ -296,6 +296,10 @@ static const struct rpc_field PROPOSAL_PREVIEW_RESULT[] = {
 	{"overridden_types[]", "proposal_type or absent", UNIT_NONE,
 	 "With member protection: types that would get a quorum or approval "
 	 "threshold below that of standard, which still applies"},
+	{"may_end_early", "boolean or absent", UNIT_NONE,
+	 "True if a public vote on these actions without a chosen end would "
+	 "end as soon as its outcome is certain; otherwise absent",
+	 CSV_OMITTED},
 	{"repeats[]", "object or absent", UNIT_NONE,
 	 "Up to 64 repetitions of a payment or call, which could therefore be "
 	 "made twice; absent if there is none"},
@@ -376,6 +380,8 @@ static const struct rpc_field TALLY_GET_RESULT[] = {
 	 "Time at which voting ended or is scheduled to end; null if not yet "
 	 "known"},
 	FIELD_EXPECTED_END(""),
+	FIELD_MAY_END_EARLY(""),
+	FIELD_ENDED_EARLY(""),
 	{"ended_ms", "time or null", UNIT_TIME,
 	 "Time at which the proposal reached its final state; null until then"},
 	{"snapshot_height", "decimal", UNIT_HEIGHT,

@@ -46,6 +46,8 @@ static const struct rpc_field PROPOSAL[] = {
 	 "Time at which voting ended or is scheduled to end; null if not yet "
 	 "known"},
 	FIELD_EXPECTED_END(""),
+	FIELD_MAY_END_EARLY(""),
+	FIELD_ENDED_EARLY(""),
 	{"execute_after_ms", "time or null", UNIT_TIME,
 	 "End of the timelock, or of the wait for appeals; null unless the "
 	 "proposal has passed and was queued"},
@@ -874,6 +876,17 @@ static const struct rpc_field STANDING[] = {
 	{"consents[]", "candidacy or absent", UNIT_NONE,
 	 "Consent of each candidate for an office, while it can change; absent "
 	 "unless a request for voter.agenda names the proposal",
+	 CSV_OMITTED},
+	{"deciding_choices", "object or absent", UNIT_NONE,
+	 "The choices with which the account's next ballot would end the vote "
+	 "early, without a proof; absent if there is none",
+	 CSV_OMITTED},
+	{"deciding_choices.for", "proposal_state or absent", UNIT_NONE,
+	 "Outcome after a ballot in favour: passed or rejected", CSV_OMITTED},
+	{"deciding_choices.against", "proposal_state or absent", UNIT_NONE,
+	 "Outcome after a ballot against: passed or rejected", CSV_OMITTED},
+	{"deciding_choices.abstain", "proposal_state or absent", UNIT_NONE,
+	 "Outcome after a ballot that abstains: passed or rejected",
 	 CSV_OMITTED},
 	{"vote_kind", "string or absent", UNIT_NONE,
 	 "list or roll (authority.md 2.2); absent for other votes, and unless "
