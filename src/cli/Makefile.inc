@@ -264,6 +264,7 @@ libcli_a_SOURCES = \
 	src/cli/signing/agenda.c src/cli/signing/agenda.h \
 	src/cli/signing/ballot_id.c src/cli/signing/ballot_id.h \
 	src/cli/signing/earlier_ballots.c src/cli/signing/earlier_ballots.h \
+	src/cli/signing/early_end_notes.c src/cli/signing/early_end_notes.h \
 	src/cli/signing/call_defaults.c src/cli/signing/call_defaults.h \
 	src/cli/signing/call_arguments.c src/cli/signing/call_arguments.h \
 	src/cli/signing/safe_batch.c src/cli/signing/safe_batch.h \

@@ -101,8 +101,12 @@ const struct cli_field TX_OUTPUT[] = {
 };
 
 const struct cli_field PROPOSED_OUTPUT[] = {
-	OUT_GROUP("", TX_OUTPUT),   OUT("id", ID), OUT("voting_start_ms", TIME),
-	OUT("voting_end_ms", TIME), OUT_END,
+	OUT_GROUP("", TX_OUTPUT),
+	OUT("id", ID),
+	OUT("voting_start_ms", TIME),
+	OUT("voting_end_ms", TIME),
+	OUT_CSV("may_end_early", NONE, CSV_OMITTED),
+	OUT_END,
 };
 
 const struct cli_field KEY_OUTPUT[] = {

@@ -223,11 +223,13 @@ static void put_votes(struct canvas *c, const json_t *overview, size_t margin)
 			   json_get_text(vote, "title"));
 		canvas_end_line(c);
 		canvas_move(c, margin + 2);
-		canvas_put(c, COLOR_DIM, "%s, turnout %s, %s left",
-			   json_get_text(vote, "standing"),
-			   show_ppm(json_get_number(vote, "turnout_ppm")),
-			   show_duration(clock_span_ms(
-				   now_ms, tally_shown_end_ms(vote))));
+		canvas_put(
+			c, COLOR_DIM, "%s, turnout %s, %s%s left",
+			json_get_text(vote, "standing"),
+			show_ppm(json_get_number(vote, "turnout_ppm")),
+			json_get_flag(vote, "may_end_early") ? "at most " : "",
+			show_duration(clock_span_ms(now_ms,
+						    tally_shown_end_ms(vote))));
 		canvas_end_line(c);
 	}
 }

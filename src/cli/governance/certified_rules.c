@@ -105,8 +105,11 @@ void certified_rules_show(const json_t *tally)
 		show_proxies(number_in(tally, "certified", "most_proxies"));
 	printf("  voting      from %s",
 	       show_time(number_in(tally, "certified", "voting_start_ms")));
-	printf(" until %s\n",
-	       show_time(number_in(tally, "certified", "voting_end_ms")));
+	printf(" until %s%s\n",
+	       show_time(number_in(tally, "certified", "voting_end_ms")),
+	       json_get_flag(tally, "ended_early")
+		       ? ", when the outcome was certain"
+		       : "");
 	if (cap_bp < BP_ONE)
 		printf("  delegates   each carries at most %s of all voting "
 		       "power\n",

@@ -89,7 +89,8 @@ static void show_submitted(struct cli *cli, const json_t *value)
 		       json_get_number(value, "proposal"),
 		       json_get_text(value, "id"));
 	if (start)
-		printf("voting %s to %s\n", show_time(start), show_time(end));
+		printf("voting %s to %s%s\n", show_time(start), show_time(end),
+		       tally_end_suffix(value));
 	cli_show_sent(cli, value);
 }
 
@@ -118,6 +119,8 @@ int proposal_emit_submitted(struct cli *cli, json_t *result)
 	json_object_update(o, result);
 	for (size_t i = 0; i < sizeof(TIMES) / sizeof(TIMES[0]); i++)
 		json_object_set(o, TIMES[i], json_object_get(times, TIMES[i]));
+	json_put_flag(o, "may_end_early",
+		      json_get_flag(times, "may_end_early"));
 	json_decref(times);
 	json_decref(result);
 	return cli_emit(cli, o, show_submitted);
@@ -522,8 +525,12 @@ static const char *proposer_text(struct cli *cli, const json_t *row)
 
 static const char *end_text(struct cli *cli, const json_t *row)
 {
+	static char text[64];
+
 	(void)cli;
-	return show_time(tally_shown_end_ms(row));
+	snprintf(text, sizeof(text), "%s%s", show_time(tally_shown_end_ms(row)),
+		 tally_end_suffix(row));
+	return text;
 }
 
 static void show_proposals(struct cli *cli, const json_t *list)
@@ -782,9 +789,9 @@ static void show_proposal(struct cli *cli, const json_t *p)
 		       show_time(json_get_number(p, "submitted_ms")));
 	if (tallied && !json_get_flag(p, "waits_for_slot") &&
 	    !json_get_flag(p, "awaits_chair"))
-		printf("voting    %s to %s\n",
+		printf("voting    %s to %s%s\n",
 		       show_time(json_get_number(p, "voting_start_ms")),
-		       show_time(tally_shown_end_ms(p)));
+		       show_time(tally_shown_end_ms(p)), tally_end_suffix(p));
 	if (strcmp(json_get_text(p, "state"), "draft") == 0)
 		printf("expires   %s\n",
 		       show_time(json_get_number(p, "expires_ms")));

@@ -487,12 +487,13 @@ static void show_carriers(struct cli *cli, const json_t *tally)
 }
 
 /* What is over is so by the network's clock, whatever ours says. */
-static void show_when(const char *what, uint64_t at, bool is_over)
+static void show_when(const char *what, uint64_t at, const char *suffix,
+		      bool is_over)
 {
 	uint64_t now = network_time_ms();
 	bool ago = is_over || at <= now;
 
-	printf("   %s %s (%s%s)", what, show_time(at),
+	printf("   %s %s%s (%s%s)", what, show_time(at), suffix,
 	       show_duration(ago ? clock_span_ms(at, now)
 				 : clock_span_ms(now, at)),
 	       ago ? " ago" : "");
@@ -563,6 +564,11 @@ uint64_t tally_shown_end_ms(const json_t *vote)
 	return expected_ms > end_ms && !is_short ? expected_ms : end_ms;
 }
 
+const char *tally_end_suffix(const json_t *vote)
+{
+	return json_get_flag(vote, "may_end_early") ? " at the latest" : "";
+}
+
 /* The proposal's record does not show whether ballots or an alert moved the
  * end, and it shows a halt only for a vote with a fixed end. */
 static void show_extension(struct cli *cli, const json_t *o)
@@ -576,7 +582,13 @@ static void show_extension(struct cli *cli, const json_t *o)
 		printf("extended  by %s, after a late change of outcome or a "
 		       "detector alert\n",
 		       show_duration(json_get_number(o, "extended_ms")));
-	if (tally_shown_end_ms(o) > json_get_number(o, "voting_end_ms"))
+	if (json_get_flag(o, "ended_early"))
+		puts("ended     early, because the remaining voters could not "
+		     "change the outcome");
+	else if (json_get_flag(o, "may_end_early"))
+		puts("ends      as soon as the remaining voters cannot change "
+		     "the outcome");
+	else if (tally_shown_end_ms(o) > json_get_number(o, "voting_end_ms"))
 		printf("forecast  that end includes the extension by a "
 		       "detector "
 		       "alert; further ballots can close the vote as early as "
@@ -614,6 +626,11 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 	if (json_get_number(o, "postponed_to") > 0) {
 		printf(": postponed to meeting #%" PRIu64,
 		       json_get_number(o, "postponed_to"));
+	} else if (json_get_flag(o, "ended_early") &&
+		   strcmp(json_get_text(o, "state"), "rejected") == 0) {
+		/* "quorum not met" would blame those who had no time to vote.
+		 */
+		fputs(": it could no longer pass", stdout);
 	} else if (reason[0]) {
 		fputs(": ", stdout);
 		put_folded(reason);
@@ -629,14 +646,15 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 		fputs("   opens when its trustees have generated the key",
 		      stdout);
 	else if (strcmp(state, "submitted") == 0)
-		show_when("opens", json_get_number(o, "voting_start_ms"),
+		show_when("opens", json_get_number(o, "voting_start_ms"), "",
 			  false);
 	else if (strcmp(state, "voting") == 0)
-		show_when("closes", tally_shown_end_ms(o), false);
+		show_when("closes", tally_shown_end_ms(o), tally_end_suffix(o),
+			  false);
 	else if (closed_ms(o) > 0 && saved_responses_are_used())
 		printf("   closed %s", show_time(closed_ms(o)));
 	else if (closed_ms(o) > 0)
-		show_when("closed", closed_ms(o), true);
+		show_when("closed", closed_ms(o), "", true);
 	putchar('\n');
 	show_extension(cli, o);
 	meeting_show_item(o);

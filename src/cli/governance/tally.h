@@ -23,6 +23,9 @@ bool tally_show_unopened(const json_t *o);
  * the later end that a detector alert would cause. A short vote that needs
  * attendance keeps its scheduled end, because ballots usually confirm it. */
 uint64_t tally_shown_end_ms(const json_t *vote);
+/* The words that follow that end: " at the latest" if ballots can end the vote
+ * early, and otherwise "". */
+const char *tally_end_suffix(const json_t *vote);
 /* The field `forecast` of a vote that has not opened. */
 void tally_show_forecast(struct cli *cli, const json_t *forecast, bool explain);
 /* Print a tally.get result. `explain` adds the lines of --explain. */

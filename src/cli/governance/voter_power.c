@@ -159,7 +159,9 @@ static void show_heading(const json_t *vote)
 		printf("opens       %s\n",
 		       show_time(json_get_number(vote, "voting_start_ms")));
 	else if (strcmp(state, "voting") == 0)
-		printf("open until  %s\n", show_time(tally_shown_end_ms(vote)));
+		printf("open until  %s%s\n",
+		       show_time(tally_shown_end_ms(vote)),
+		       tally_end_suffix(vote));
 	else
 		printf("state       %s\n", state);
 	if (*json_get_text(vote, "privacy"))

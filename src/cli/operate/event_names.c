@@ -80,6 +80,19 @@ static void add_upgrade(json_t *event, const json_t *proposal)
 			copy_field(event, "action", action, "words");
 }
 
+static void add_end(json_t *event, const json_t *tally)
+{
+	const char *state = json_get_text(event, "state");
+
+	if (strcmp(state, "voting") == 0) {
+		copy_field(event, "closes_ms", tally, "voting_end_ms");
+		copy_field(event, "may_end_early", tally, "may_end_early");
+	} else if (strcmp(state, "passed") == 0 ||
+		   strcmp(state, "rejected") == 0) {
+		copy_field(event, "ended_early", tally, "ended_early");
+	}
+}
+
 static void add_subject(struct event_names *n, struct cli *cli, json_t *event)
 {
 	const char *type = json_get_text(event, "type");
@@ -90,8 +103,7 @@ static void add_subject(struct event_names *n, struct cli *cli, json_t *event)
 			cli_params_number("proposal",
 					  json_get_number(event, "proposal")));
 		copy_field(event, "title", o, "title");
-		if (strcmp(json_get_text(event, "state"), "voting") == 0)
-			copy_field(event, "closes_ms", o, "voting_end_ms");
+		add_end(event, o);
 	} else if (strcmp(type, "setting") == 0 &&
 		   json_object_get(event, "proposal")) {
 		o = ask(n, cli, "proposal.get",

@@ -11,6 +11,7 @@
 #include "cli/core/names.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/governance/tally.h"
 #include "cli/operate/event_names.h"
 #include "cli/remote/remote.h"
 #include "cli/core/choices.h"
@@ -65,7 +66,7 @@ static void show_text(struct cli *cli, const json_t *e, const char *name,
 	} else if ((strcmp(name, "closes_ms") == 0 ||
 		    strcmp(name, "voting_end_ms") == 0) &&
 		   parse_u64(text, &ms)) {
-		printf("  closes %s", show_time(ms));
+		printf("  closes %s%s", show_time(ms), tally_end_suffix(e));
 	} else if (strcmp(name, "extended_ms") == 0 && parse_u64(text, &ms)) {
 		printf("  deadlines extended by %s", show_duration(ms));
 	} else if (strcmp(name, "value") == 0 &&
@@ -107,6 +108,9 @@ static void show_event(struct cli *cli, const json_t *e)
 		else if (strcmp(name, "election") == 0 ||
 			 strcmp(name, "advisory") == 0)
 			printf("  %s", name);
+		else if (strcmp(name, "ended_early") == 0)
+			fputs("  ended early, because the outcome was certain",
+			      stdout);
 		else if (json_is_string(value))
 			show_text(cli, e, name, json_string_value(value));
 		else if (json_is_integer(value))
@@ -362,8 +366,9 @@ static const struct cli_option WATCH_OPTIONS[] = {
 	OPTIONS_END};
 
 static const struct cli_field WATCH_OUTPUT[] = {
-	OUT_FROM("", "event"),	OUT("name", TEXT), OUT("title", TEXT),
-	OUT("closes_ms", TIME), OUT("seq", ID),	   OUT_END,
+	OUT_FROM("", "event"),	  OUT("name", TEXT), OUT("title", TEXT),
+	OUT("closes_ms", TIME),	  OUT("seq", ID),    OUT("may_end_early", NONE),
+	OUT("ended_early", NONE), OUT_END,
 };
 
 const struct cli_command COMMAND_WATCH = {

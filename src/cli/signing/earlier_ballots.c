@@ -2,18 +2,19 @@
 
 #include "base/hex.h"
 #include "cli/signing/agenda.h"
+#include "cli/signing/early_end_notes.h"
 #include "cli/signing/sign.h"
 
 #include <inttypes.h>
 
-static const json_t *find_ballot(const json_t *agenda, uint32_t proposal)
+static const json_t *find_standing(const json_t *agenda, uint32_t proposal)
 {
 	const json_t *row;
 	size_t i;
 
 	json_array_foreach (agenda, i, row) {
 		if (json_get_number(row, "proposal") == proposal)
-			return json_object_get(row, "ballot");
+			return row;
 	}
 	return NULL;
 }
@@ -31,8 +32,9 @@ void earlier_ballots_note(struct cli *cli, const struct payload_vote *vote)
 	hex_encode(account, voter.b, PUBLIC_KEY_BYTES);
 	agenda = agenda_as_reported(cli, account);
 	for (uint32_t i = 0; i < vote->count; i++) {
-		const json_t *earlier =
-			find_ballot(agenda, vote->ballots[i].proposal);
+		const json_t *standing =
+			find_standing(agenda, vote->ballots[i].proposal);
+		const json_t *earlier = json_object_get(standing, "ballot");
 
 		if (json_is_object(earlier))
 			cli_note(cli,
@@ -43,6 +45,7 @@ void earlier_ballots_note(struct cli *cli, const struct payload_vote *vote)
 					   "you"
 					 : "an earlier ballot of yours",
 				 vote->ballots[i].proposal);
+		early_end_note_ballot(cli, standing, &vote->ballots[i]);
 	}
 	json_decref(agenda);
 }

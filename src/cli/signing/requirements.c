@@ -3,6 +3,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/signing/call_defaults.h"
+#include "cli/signing/early_end_notes.h"
 #include "cli/signing/overlaps.h"
 #include "cli/signing/sign.h"
 #include "governance/actions/descriptor.h"
@@ -196,6 +197,7 @@ void requirements_show(struct cli *cli, const struct payload *payload)
 
 	json_array_foreach (json_object_get(result, "thresholds"), i, row)
 		show_set(i == 0 ? "the vote needs" : "      and also", row);
+	early_end_note_proposal(cli, payload, result);
 	json_array_foreach (json_object_get(result, "overridden_types"), i, row)
 		if (type_of(row))
 			cli_note(cli,

@@ -200,12 +200,17 @@ static int check_height(struct cli *cli, uint64_t height, const json_t *status,
 		return refuse_height(cli, wait);
 	cli_note(cli, "%s", wait);
 	if (height <= reached)
-		cli_note(cli,
-			 "warning: the proposal fails if the network reaches "
-			 "height %" PRIu64 " before the execution, in about "
-			 "%s; even an idle network can reach height %" PRIu64
-			 " by then",
-			 height, show_duration(ms), reached);
+		cli_note(
+			cli,
+			"warning: the proposal fails if the network reaches "
+			"height %" PRIu64 " before the execution, in %s "
+			"%s; even an idle network can reach height %" PRIu64
+			" by then",
+			height,
+			!ends_ms && rules_listed_param(params, "vote.early_end")
+				? "at most"
+				: "about",
+			show_duration(ms), reached);
 	return CLI_EXIT_OK;
 }
 

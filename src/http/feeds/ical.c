@@ -88,6 +88,9 @@ void ical_add_vote(struct buffer *out, const struct words *words,
 	const uint64_t submitted_ms = json_get_number(proposal, "submitted_ms");
 	const uint64_t end_ms = json_get_number(proposal, "voting_end_ms");
 	const char *title = json_get_text(proposal, "title");
+	const char *ends = json_get_flag(proposal, "may_end_early")
+				   ? words->ends_at_latest
+				   : words->ends;
 	struct buffer *url = buffer_new("", 0);
 
 	buffer_print(url, "%s/#/proposal/%" PRIu64, origin,
@@ -100,13 +103,13 @@ void ical_add_vote(struct buffer *out, const struct words *words,
 	 * calendars accept the update. */
 	buffer_print(out, "SEQUENCE:%" PRIu64 "\r\n",
 		     (end_ms - submitted_ms) / 60000);
-	put_text(out, "SUMMARY", words->ends, title);
+	put_text(out, "SUMMARY", ends, title);
 	/* No user text here, because some calendars render this field as
 	 * HTML. */
 	put_text(out, "DESCRIPTION", words->read, url->data);
 	put_text(out, "URL", url->data, "");
-	put_alarm(out, "P1D", words->ends, title);
-	put_alarm(out, "PT2H", words->ends, title);
+	put_alarm(out, "P1D", ends, title);
+	put_alarm(out, "PT2H", ends, title);
 	buffer_print(out, "END:VEVENT\r\n");
 	buffer_drop(&url);
 }

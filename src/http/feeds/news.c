@@ -264,12 +264,18 @@ static json_t *ask_past_acts(const struct digest *d)
 
 /* --- Votes, the same for everybody --- */
 
+static const char *end_phrase(const struct words *w, const json_t *vote)
+{
+	if (json_get_number(vote, "continuation_ms") > 0 &&
+	    json_get_number(vote, "continued_from_ms") == 0)
+		return w->ends_if_attended;
+	return json_get_flag(vote, "may_end_early") ? w->ends_at_latest
+						    : w->ends;
+}
+
 static struct atom_entry vote_entry(const struct news *n, const json_t *vote,
 				    const char *kind, const char *headline)
 {
-	const bool is_short = json_get_number(vote, "continuation_ms") > 0 &&
-			      json_get_number(vote, "continued_from_ms") == 0;
-
 	return (struct atom_entry){
 		.page = "proposal",
 		.number = json_get_number(vote, "proposal"),
@@ -277,8 +283,7 @@ static struct atom_entry vote_entry(const struct news *n, const json_t *vote,
 		.time_ms = json_get_number(vote, "voting_start_ms"),
 		.headline = headline,
 		.title = json_get_text(vote, "title"),
-		.body = is_short ? n->feed.words->ends_if_attended
-				 : n->feed.words->ends,
+		.body = end_phrase(n->feed.words, vote),
 		.deadline_ms = json_get_number(vote, "voting_end_ms"),
 	};
 }
@@ -382,7 +387,9 @@ static void add_result_text(const struct news *n, struct buffer *out,
 		buffer_print(out, "%s", w->repeat);
 		return;
 	}
-	if (says(vote, "state", "rejected") && counts_miss_quorum(tally))
+	if (json_get_flag(vote, "ended_early"))
+		buffer_print(out, "%s", w->ended_early);
+	else if (says(vote, "state", "rejected") && counts_miss_quorum(tally))
 		buffer_print(out, "%s", w->no_quorum);
 	if (appeal_deadline_ms(n, json_object_get(vote, "review")) > 0)
 		buffer_print(out, "%s", w->result_waits);

@@ -57,6 +57,9 @@ static const struct words LANGUAGES[] = {
 		.repeat = "The quorum was missed. A repetition within 30 days "
 			  "outside a meeting needs half of it.",
 		.ends = "Voting ends: ",
+		.ends_at_latest = "Voting ends at the latest: ",
+		.ended_early = "Voting ended early, because the remaining "
+			       "voters could not change the outcome. ",
 		.read = "Read the proposal and vote: ",
 		.opened = "Voting is open: ",
 		.ending = "Voting ends soon and you have not voted: ",
@@ -176,6 +179,10 @@ static const struct words LANGUAGES[] = {
 			  "binnen 30 Tagen außerhalb einer Versammlung genügt "
 			  "die Hälfte.",
 		.ends = "Abstimmung endet: ",
+		.ends_at_latest = "Abstimmung endet spätestens: ",
+		.ended_early =
+			"Die Abstimmung endete vorzeitig, weil die übrigen "
+			"Stimmen das Ergebnis nicht mehr ändern konnten. ",
 		.read = "Antrag lesen und abstimmen: ",
 		.opened = "Abstimmung eröffnet: ",
 		.ending = "Die Abstimmung endet bald, Ihre Stimme fehlt noch: ",
@@ -299,6 +306,9 @@ static const struct words LANGUAGES[] = {
 		.repeat = "No hubo cuórum. Si se repite en 30 días fuera de "
 			  "una asamblea, basta la mitad.",
 		.ends = "Fin de la votación: ",
+		.ends_at_latest = "Fin de la votación, a más tardar: ",
+		.ended_early = "La votación terminó antes, porque los votos "
+			       "restantes ya no podían cambiar el resultado. ",
 		.read = "Leer la propuesta y votar: ",
 		.opened = "Votación abierta: ",
 		.ending = "La votación termina pronto y aún no ha votado: ",
@@ -418,6 +428,10 @@ static const struct words LANGUAGES[] = {
 		.repeat = "Le quorum a manqué. Si le vote est relancé sous 30 "
 			  "jours hors assemblée, la moitié suffit.",
 		.ends = "Fin du vote : ",
+		.ends_at_latest = "Fin du vote au plus tard : ",
+		.ended_early =
+			"Le vote a pris fin plus tôt, car les voix restantes "
+			"ne pouvaient plus changer le résultat. ",
 		.read = "Lire la proposition et voter : ",
 		.opened = "Vote ouvert : ",
 		.ending =

@@ -9,7 +9,7 @@
 /* A phrase that ends in a space is followed by a title, a figure, a time, a
  * link or another sentence. */
 struct words {
-	const char *tag, *votes, *ends, *read;
+	const char *tag, *votes, *ends, *ends_at_latest, *read;
 	const char *opened, *ending;
 	const char *ends_if_attended, *continued, *repeat;
 	const char *restored, *vote_again, *after_restore, *key_lost;
@@ -18,7 +18,7 @@ struct words {
 	const char *turnout, *decimal_mark, *percent_sign;
 	const char *out_of, *of_all_power, *votes_for, *votes_against,
 		*votes_abstain, *votes_none, *votes_blank;
-	const char *no_quorum, *amended, *chair_decides;
+	const char *no_quorum, *ended_early, *amended, *chair_decides;
 	const char *lent_for, *lent_against, *lent_abstain;
 	const char *counting, *elected, *no_winner, *incomplete, *not_executed,
 		*consent;
