@@ -8,7 +8,7 @@ import { backoffMs, pause, persist, refusalOf } from "../protocol/http.js";
  *	detail: string}} Line */
 /** @typedef {{name: string, severity: string, summary: string, command: string,
  *	since_ms: string}} Alert */
-/** @typedef {{proposal: number, title: string, voting_end_ms: string, expected_end_ms?: string,
+/** @typedef {{proposal: number, title: string, voting_end_ms: string, expected_end_ms?: string, may_end_early?: boolean,
  *	turnout_ppm: number, standing: string, tally: any}} Vote */
 /** @typedef {{name: string, node_id: string, role: string, version: string,
  *	chain_id: string, genesis_hash: string, access: string, now_ms: string,

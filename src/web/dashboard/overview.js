@@ -25,7 +25,8 @@ function voteRow({ proposal, title, tally, ...vote }, { now_ms }) {
 	const [yes, no] = ["for", "against"].map((choice) =>
 		BigInt(tally.choices[choice]?.weight ?? 0),
 	);
-	const left = roughly(Number(vote.expected_end_ms ?? vote.voting_end_ms) - Number(now_ms));
+	const span = roughly(Number(vote.expected_end_ms ?? vote.voting_end_ms) - Number(now_ms));
+	const left = vote.may_end_early ? `at most ${span}` : span;
 	const turnout = `Turnout ${percent(vote.turnout_ppm, 1e6)}, quorum ${percent(tally.quorum.bp)}`;
 	const later = tally.choices.hidden
 		? "Encrypted ballots: the count is hidden until voting ends"

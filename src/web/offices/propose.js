@@ -17,7 +17,7 @@ import { hasPowers, officeName, officePowers } from "../parts/office-rules.js";
 import { overlapNotices, overlapsOf } from "../parts/overlaps.js";
 import { Picker } from "../parts/picker.js";
 import { shortVoteNote } from "../parts/short-vote.js";
-import { keepsDates, nominationMs, routineElection } from "../protocol/offices.js";
+import { hasEarlyEnds, keepsDates, nominationMs, routineElection } from "../protocol/offices.js";
 import { encodeActions } from "../protocol/actions.js";
 import { PRIVACY_MODES } from "../protocol/proposal.js";
 import { ModeField, permittedModes } from "../sealed/mode.js";
@@ -292,7 +292,7 @@ export async function defineForm(offices, current) {
 			field(t("office.name"), name, hasPowers(current?.office ?? "") && officePowers(current?.office ?? "")),
 			place,
 			h("h2", "", t("office.defineVote")),
-			quiet(t("office.defineHint"), " ", t("office.defineTime", { time: duration(total) })),
+			quiet(t("office.defineHint"), " ", t(hasEarlyEnds(all) ? "office.defineTimeAtMost" : "office.defineTime", { time: duration(total) })),
 			mode.element,
 			await depositNote(),
 			notices,

@@ -39,10 +39,10 @@ const thresholdRows = (set) => rows({
 });
 
 /** @param {Examined} record */
-function certifiedRows({ vote: { state, tally, election, actions, voting_start_ms, voting_end_ms }, binding }) {
+function certifiedRows({ vote: { state, tally, election, actions, voting_start_ms, voting_end_ms, ended_early }, binding }) {
 	const options = /** @type {{label: string}[]} */ (election?.office ? actions[0].options : []);
 	return [...[tally, ...tally.further ?? []].flatMap(thresholdRows), ...rows({
-		period: `${moment(voting_start_ms)} – ${moment(voting_end_ms)}`,
+		period: `${moment(voting_start_ms)} – ${moment(voting_end_ms)}${ended_early ? `\n${word("endedEarly")}` : ""}`,
 		state: ["cancelled", "expired"].includes(state) && word("cancelled"),
 		withdrawn: options.filter((_, i) => !election.consented.includes(i + 1)).map(({ label }) => label).join("\n"),
 		changedKeys: binding.changed_keys.map(({ index, name }) => name ?? `#${index}`).join("\n"),

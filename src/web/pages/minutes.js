@@ -105,7 +105,7 @@ async function missingResult(number, minHeight) {
 	if (value?.snapshot_height && value.id !== shown.id) throw new CheckFailed("proposal", "the text differs from the ledger");
 	return notice("warn", h("p", "",
 		rich("minutes.noResult", { number, title: said(shown.title), state: stateName({ state: (value ?? shown).state }) }),
-		value?.state === "voting" && ` ${t("minutes.openUntil", { time: moment(value.voting_end_ms) })}`));
+		value?.state === "voting" && ` ${t("minutes.openUntil", { time: shown.may_end_early ? t("time.latest", { end: moment(value.voting_end_ms) }) : moment(value.voting_end_ms) })}`));
 }
 
 /** @param {HTMLElement[]} rows */

@@ -33,7 +33,6 @@ import {
 import { authorsLead, brief, discussionLink, isResolution } from "../parts/brief.js";
 import { outcomeNotice } from "../parts/chain-notices.js";
 import { columns } from "../parts/columns.js";
-import { Countdown } from "../parts/countdown.js";
 import { depositNote } from "../parts/deposit.js";
 import { loadCalls, proposalEffects } from "../parts/effects.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
@@ -46,14 +45,14 @@ import { resultAppeal } from "../parts/result-appeal.js";
 import { pass } from "../parts/share.js";
 import {
 	deadline,
-	extensions,
 	labels,
 	lostBallots,
+	periodChanges,
 	plannedDates,
+	remaining,
 	secondCall,
 	specialRules,
 	otherEnd,
-	shownEndMs,
 } from "../parts/summary.js";
 import { Tally } from "../parts/tally.js";
 import { vetoPeriod } from "../parts/veto-period.js";
@@ -98,7 +97,7 @@ const textCards = (inShort, discussion, rest) => [
 ];
 
 /** @param {Proposal} shown */
-const background = (shown) => [obstacleNotice(shown), plannedDates(shown), extensions(shown), specialRules(shown), secondCall(shown)];
+const background = (shown) => [obstacleNotice(shown), plannedDates(shown), periodChanges(shown), specialRules(shown), secondCall(shown)];
 
 /** The cards in which an election and an ordinary vote differ.
  * @param {Proposal} shown @param {Standing | undefined} standing */
@@ -339,7 +338,7 @@ export default async function proposalPage({ args, query }) {
 	if (!hasBallot(shown, standing)) return fullPage(read);
 	return [
 		h("h1", { "data-id": shown.id, "data-layout": "ballot" }, said(shown.title)),
-		quiet(rich("time.left", { time: new Countdown(shownEndMs(shown)) }), otherEnd(shown) && ` · ${otherEnd(shown)}`, Boolean(shown.meeting) && " · ",
+		quiet(remaining(shown), otherEnd(shown) && ` · ${otherEnd(shown)}`, Boolean(shown.meeting) && " · ",
 			meetingLink(shown, shown.closing || shown.tally.continued_from_ms ? "meeting.back" : "meeting.mayClose")),
 		await ballotView(shown, { standing, alerts, isCandidacyOpen: query.has("candidacy") }),
 	];

@@ -9,7 +9,7 @@ import { splitDiscussion } from "../lib/discussion.js";
 import { nodeHeight } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElectionPhrases, possibleActions } from "../lib/elections.js";
-import { moment, percent } from "../lib/format.js";
+import { duration, moment, percent } from "../lib/format.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { loadCallPhrases, loadPagePhrases } from "../lib/on-demand.js";
@@ -36,7 +36,7 @@ import { Composer } from "../parts/composer.js";
 import { depositNote } from "../parts/deposit.js";
 import { effects, knownChains } from "../parts/effects.js";
 import { electorateNote } from "../parts/electorate.js";
-import { openRemedy, protectionProposal, readExposure } from "../parts/exposure.js";
+import { openRemedy, protectionProposal, readExposure, readUpgrade } from "../parts/exposure.js";
 import { forecastProposal, obstacleNotice, refuseBlocked } from "../parts/forecast.js";
 import { form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
@@ -70,9 +70,8 @@ async function sign({ type, ...content }, proposal, draft) {
 }
 
 /** The thresholds that the vote would really have.
- * @param {string} type @param {string} actions encoded @param {boolean} isElection */
-async function requirements(type, actions, isElection) {
-	const answer = await ask("proposal.preview", { type, actions }).catch(() => null);
+ * @param {import("../lib/answers.js").Answers["proposal.preview"] | null} answer @param {boolean} isElection */
+function requirements(answer, isElection) {
 	return [
 		answer?.thresholds?.map((set, i) =>
 			quiet(
@@ -123,6 +122,9 @@ async function preview({
 			);
 	const forecast = await forecastProposal({ type, actions: layout, starts_ms, ends_ms });
 	const attendance = attendanceLine(forecast, "short.forecast");
+	const answer = await ask("proposal.preview", { type, actions: layout }).catch(() => null);
+	const earlyEnd = answer?.may_end_early && (privacy ?? "public") === "public" &&
+		t("propose.endsEarly", { time: duration((await parameters())[`${type}.voting_ms`].value) });
 	const isFirst = isResolution(decoded);
 	const inShort = definition ? [authorsLead(lead)] : brief(lead, does, Boolean(rest) && !isFirst);
 	const body = rest && [h("h3", "", t("proposal.text")), prose(rest)];
@@ -137,10 +139,10 @@ async function preview({
 		facts(
 			[t("subject"), term("type", type)],
 			[t("propose.starts"), starts_ms > 0 && moment(starts_ms)],
-			[t("propose.ends"), ends_ms > 0 && moment(ends_ms)],
+			[t("propose.ends"), ends_ms > 0 ? moment(ends_ms) : earlyEnd],
 		),
 		await upgradeDate(decoded),
-		await requirements(type, layout, Boolean(definition)),
+		requirements(answer, Boolean(definition)),
 		definition && quiet(t("elect.passing")),
 		attendance && notice("info", attendance),
 		privacy && privacy !== "public" && modeNotice(privacy, decoded),
@@ -295,7 +297,7 @@ export default async function propose({ args, query }) {
 	if (draft && (draft.state !== "draft" || draft.proposer !== account))
 		throw new Mistake("error.wrong_state");
 	if (draft?.text_hidden) return [heading, notice("info", t("hidden.notice"))];
-	const exposure = !draft && query.has("remedy") ? await readExposure() : null;
+	const exposure = !draft && query.has("remedy") ? (await readExposure()) ?? (await readUpgrade()) : null;
 	if (exposure && !exposure.remedy) return [heading, notice("info", t("exposure.decided"))];
 	if (exposure?.remedy && exposure.upgrade)
 		return [h("h1", "", t("exposure.upgrade")), openRemedy(exposure), await upgradeForm(exposure.upgrade, exposure.remedy, rules)];

@@ -133,7 +133,9 @@ async function report(chosen) {
 
 /** Votes that end at the same time form an agenda. @param {Row[]} votes */
 function agendaOptions(votes) {
-	const end = (/** @type {Row} */ vote) => moment(vote.voting_end_ms);
+	/** @param {Row} vote */
+	const end = ({ voting_end_ms, may_end_early }) =>
+		may_end_early ? t("time.latest", { end: moment(voting_end_ms) }) : moment(voting_end_ms);
 	return [...new Set(votes.map(end))].flatMap((time) => {
 		const items = votes.filter((vote) => end(vote) === time).map(({ proposal }) => proposal);
 		const isPart = items.length > 1 && items.length < votes.length;

@@ -218,6 +218,8 @@ export class Ballot extends HTMLElement {
 	 * change is `undefined`. @type {Set<string | undefined>} */
 	reported = new Set();
 	lent = h("div", "stack");
+	/** It changes with the choice, and when others vote. */
+	deciding = h("div", { class: "stack", role: "status" });
 	/** It changes when a represented member votes in person. @type {HTMLElement | null} */
 	powerLine = null;
 	/** Not on the page while a confirmation or another member's ballot is shown. */
@@ -268,6 +270,8 @@ export class Ballot extends HTMLElement {
 			isSameBallot(standing.ballot, before.ballot)
 		) {
 			merge(this.lent, this.lentNotes(standing));
+			before.deciding_choices = standing.deciding_choices;
+			this.showDeciding();
 			if (this.powerLine) fill(this.powerLine, this.powerText(standing)).hidden = !this.powerLine.firstChild;
 		} else this.update(standing);
 	}
@@ -296,12 +300,27 @@ export class Ballot extends HTMLElement {
 		this.querySelector("input")?.focus();
 	}
 
+	/** States whether the marked choice will end the vote. */
+	showDeciding() {
+		const choice = /** @type {HTMLInputElement | null} */ (this.querySelector(".choices :checked"))?.value ?? "";
+		const outcome = this.standing.deciding_choices?.[choice];
+		const text = outcome ? t(outcome === "passed" ? "ballot.passes" : "ballot.rejects", { choice: choiceName(choice) }) : "";
+		if (text !== this.deciding.textContent) fill(this.deciding, text && notice("info", text));
+	}
+
 	/** @param {Represented} [member] whose ballot a proxy marks */
 	form(member) {
 		const { shown, format } = this;
 		const paper = ballotPaper(shown, format, member ? null : this.standing.ballot);
 		const bar = [submit(t(member ? "proxy.cast" : "ballot.cast")), quiet(format.readers, session.pending && ` ${t("ballot.once")}`)];
-		const element = form("vote", paper.element, bar, () => this.cast(paper.read(), member));
+		const element = form("vote", [paper.element, shown.may_end_early && this.deciding], bar, () => this.cast(paper.read(), member));
+		if (shown.may_end_early)
+			element.addEventListener("change", () => {
+				this.showDeciding();
+				// This page does not follow the ballots of others.
+				forgetReads();
+				this.refresh().catch(() => null);
+			});
 		element.addEventListener("input", () => {
 			this.isUnconfirmed = true;
 			if (shown.privacy && !member) markOf(shown).write({ replaces: this.standing.ballot?.height ?? null });
@@ -385,6 +404,13 @@ export class Ballot extends HTMLElement {
 		return element;
 	}
 
+	/** A failed request must not hide the confirmation of a ballot. */
+	async hasEndedEarly() {
+		if (!this.shown.may_end_early) return false;
+		forgetReads();
+		return Boolean((await standingIn(this.shown.proposal).catch(() => null))?.ended_early);
+	}
+
 	/** @param {Sent} sent @param {Choice} chosen @param {Represented} [member] @returns {Promise<void>} */
 	async showOutcome(sent, chosen, member) {
 		const { duties } = this.format;
@@ -392,15 +418,17 @@ export class Ballot extends HTMLElement {
 		const isRecorded = verdict.matches(".good");
 		this.isUnconfirmed = !isRecorded;
 		const prompt = isRecorded && duties?.prompt(this, chosen);
+		const hasEnded = isRecorded && (await this.hasEndedEarly());
 		const next = isRecorded && this.hasNext && row(await nextItem(this.shown, prompt ? "" : "primary"));
 		this.toggleAttribute("data-touched", true);
 		fill(
 			this,
 			verdict,
+			hasEnded && quiet(t("time.endedEarly")),
 			prompt,
 			next,
 			row(
-				!session.pending && button(t(this.hasVoted || !member ? "ballot.change" : "proxy.back"), () => this.reopen(true)),
+				!session.pending && !hasEnded && button(t(this.hasVoted || !member ? "ballot.change" : "proxy.back"), () => this.reopen(true)),
 				link(`/receipt/${sent.tx}`, t("receipt.title")),
 			),
 			duties?.list(this),
@@ -506,6 +534,7 @@ export class Ballot extends HTMLElement {
 			);
 		if (voting && markOf(this.shown).read()?.replaces === (ballot?.height ?? null)) this.body.prepend(notice("info", t("ballot.notKept")));
 		this.body.append(duties?.list(this) || "");
+		this.showDeciding();
 	}
 }
 customElements.define("gov-ballot", Ballot);

@@ -18,6 +18,12 @@ export async function readExposure() {
 	return isSettled ? null : found;
 }
 
+/** For a member who asks for an upgrade that the app does not advise. Returns null if the network has the newest version. */
+export async function readUpgrade() {
+	const found = await ask("exposure.get", { newest: true });
+	return found.needs_upgrade ? found : null;
+}
+
 /** @param {Exposure} found */
 function risk({ needs_protection, upgrade }) {
 	if (needs_protection) return "exposure.members";

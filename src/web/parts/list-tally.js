@@ -11,9 +11,10 @@ import { hiddenLine } from "./counts.js";
 
 /** @import { Tally } from "../lib/answers.js" */
 
-/** @param {Tally} tally */
+/** @param {Tally & {ended_early?: boolean}} tally */
 function verdict(tally) {
 	const { state, would_pass } = tally;
+	if (tally.ended_early) return t("trend.decided");
 	if (misses(tally) && ["voting", "rejected"].includes(state)) return t("trend.quorum");
 	if (state === "voting" && tally.attendance?.met === false) return `${t("short.title")}: ${t("tally.unmet")}`;
 	return state === "voting" && would_pass !== null && t(would_pass ? "trend.pass" : "trend.fail");
@@ -71,10 +72,11 @@ function figures(tally) {
 }
 
 export class ListTally extends HTMLElement {
-	/** @param {Tally} tally @param {boolean} [isVetoed] */
-	constructor(tally, isVetoed) {
+	/** @param {Tally} tally @param {boolean} [isVetoed] @param {boolean} [hasEndedEarly] */
+	constructor(tally, isVetoed, hasEndedEarly) {
 		super();
 		this.isVetoed = isVetoed;
+		this.hasEndedEarly = hasEndedEarly;
 		this.className = "field";
 		this.proposal = tally.proposal;
 		this.show(tally);
@@ -85,7 +87,8 @@ export class ListTally extends HTMLElement {
 	async show(tally) {
 		this.latest = tally;
 		const isDoubtful = tally.state === "voting" && tally.would_pass && (this.isVetoed || tally.eligible.members_before_ms);
-		fill(this, figures(isDoubtful ? { ...tally, would_pass: this.canPass ?? null } : tally));
+		const trend = { would_pass: isDoubtful ? this.canPass ?? null : tally.would_pass, ended_early: this.hasEndedEarly };
+		fill(this, figures({ ...tally, ...trend }));
 		if (!isDoubtful || this.isVetoed || this.canPass !== undefined) return;
 		this.canPass = null;
 		this.canPass = await ask("tally.get", { proposal: this.proposal }).then((full) => !("cannot_pass" in full), () => null);

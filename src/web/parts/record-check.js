@@ -30,14 +30,15 @@ const nameList = (phrase, names) => names.length > 0 && quiet(t(phrase), " ", na
 
 /** The facts that decide the outcome, but that this device cannot verify: SPEC proofs 6.14.
  * @param {Checked} checked */
-function certifiedFacts({ vote: { tally, election, actions, voting_start_ms, voting_end_ms }, binding }) {
+function certifiedFacts({ vote: { tally, election, actions, voting_start_ms, voting_end_ms, ended_early }, binding }) {
 	const options = /** @type {{label: string}[]} */ (election?.office ? actions[0].options : []);
 	return [
 		quiet(t("status.rules", {
 			approval: `${tally.approval.strict ? ">" : "≥"} ${percent(tally.approval.threshold_bp)}`,
 			quorum: readable(tally.quorum.required, tally),
 			base: readable(tally.eligible.weight, tally),
-		}), " ", t("status.dates", { start: moment(voting_start_ms), end: moment(voting_end_ms) }), " ", t("record.limits")),
+		}), " ", t("status.dates", { start: moment(voting_start_ms), end: moment(voting_end_ms) }), " ",
+			ended_early && `${t("time.endedEarly")} `, t("record.limits")),
 		nameList("status.withdrawn", options.filter((_, i) => !election?.consented.includes(i + 1)).map(({ label }) => label)),
 		nameList("status.changedKeys", binding.changed_keys.map(({ index, name }) => name ?? `#${index}`)),
 	];

@@ -12,6 +12,7 @@ import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
+import { hasEndedEarly } from "../protocol/records.js";
 import { choiceName, facts, notice, quiet, said, shownState, split, stateName } from "./basics.js";
 import { countsTable, countsUnit, hiddenLine, recentLine, spoiledLine, turnoutLine } from "./counts.js";
 import { proposalEffects } from "./effects.js";
@@ -19,7 +20,7 @@ import { prose } from "./prose.js";
 import { action } from "./form.js";
 import { recordOffer, recountCommand, verifyRecord } from "./publish.js";
 import { reviewLine } from "./review-line.js";
-import { extensions, lostBallots, specialRules } from "./summary.js";
+import { lostBallots, periodChanges, specialRules } from "./summary.js";
 import { conditions } from "./tally.js";
 import { voteMinutes } from "./vote-minutes.js";
 
@@ -75,13 +76,15 @@ function decision(proven) {
 
 /** A halt lengthens the stored voting period, so only a fixed end reveals it.
  * @param {Proven} proven */
-function provenExtensions({ rules, conditions: own, voting_start_ms, voting_end_ms, ends_ms }) {
+function provenPeriodChanges(proven) {
+	const { rules, conditions: own, voting_start_ms, voting_end_ms, ends_ms } = proven;
 	// The chair sets the end of an item, so it reveals no extension.
 	if (own.meeting) return null;
 	const regular = voting_start_ms + rules.voting_ms;
 	const planned = ends_ms + (own.is_continued ? Number(own.continuation_ms) : 0);
 	const isFixed = rules.fixed_end && ends_ms > voting_start_ms && !own.restored_ms;
-	return extensions({
+	return periodChanges({
+		ended_early: hasEndedEarly(proven),
 		halted_ms: isFixed && regular > planned ? `${regular - planned}` : undefined,
 		extended_ms: voting_end_ms > regular ? `${voting_end_ms - regular}` : undefined,
 	});
@@ -175,7 +178,7 @@ export function countSummary({ shown: { tally }, proven, election }) {
 		spoiledLine(proven.spoiled),
 		!election && !countsHeads(tally) && quiet(countsUnit(tally)),
 		election?.isDrawn && quiet(t("tie.order")),
-		misses(tally) && quiet(t("trend.quorum")),
+		hasEndedEarly(proven) ? quiet(t("trend.decided")) : misses(tally) && quiet(t("trend.quorum")),
 	];
 }
 
@@ -214,7 +217,7 @@ export async function resultRecord({ shown, proven, checkpoint }) {
 		{ id: `result-${number}`, class: "card result-record" },
 		h("h2", "", t("proposal.number", { number }), " · ", said(shown.title)),
 		decision(proven),
-		provenExtensions(proven),
+		provenPeriodChanges(proven),
 		shown.description && [h("h3", "", t("proposal.text")), prose(shown.description, 4)],
 		definitionOf(shown)
 			? await (await loadElections()).electionRecord(shown, checkpoint.height)

@@ -79,9 +79,19 @@ const needsAttendance = (about) => Boolean(about.continuation_ms) && !about.cont
 export const shownEndMs = (about) =>
 	(!needsAttendance(about) && about.expected_end_ms) || about.voting_end_ms;
 
+/** That end as text. @param {Row} about */
+export function endText(about) {
+	const end = moment(shownEndMs(about));
+	return about.may_end_early ? t("time.latest", { end }) : end;
+}
+
+/** The countdown to that end. @param {Row} about */
+export const remaining = (about) =>
+	rich(about.may_end_early ? "time.leftAtMost" : "time.left", { time: new Countdown(shownEndMs(about)) });
+
 /** The other possible end of an open vote, if it has one. @param {Row} about */
 export const otherEnd = (about) =>
-	about.expected_end_ms && (needsAttendance(about)
+	about.may_end_early ? t("time.whenCertain") : about.expected_end_ms && (needsAttendance(about)
 		? !about.meeting && t("time.unattended", { end: moment(about.expected_end_ms) })
 		: t("time.earliest", { end: moment(about.voting_end_ms) }));
 
@@ -89,19 +99,13 @@ export const otherEnd = (about) =>
 export function deadline(about) {
 	if (about.awaits_chair) return quiet(t("meeting.awaitsChair"));
 	if (about.meeting && about.state === "draft") return quiet(t("meeting.planned"));
-	const end = moment(shownEndMs(about));
+	const end = endText(about);
 	switch (shownState(about)) {
 		case "voting":
 			return h(
 				"p",
 				"",
-				h(
-					"strong",
-					"",
-					rich("time.left", {
-						time: new Countdown(shownEndMs(about)),
-					}),
-				),
+				h("strong", "", remaining(about)),
 				h("small", "", t("time.until", { end })),
 				otherEnd(about) && h("small", "", otherEnd(about)),
 				tokenPower.parts &&
@@ -136,12 +140,13 @@ export const plannedDates = ({ state, starts_ms, ends_ms }) =>
 		ends_ms && quiet(t("time.plannedEnd", { time: moment(ends_ms) })),
 	];
 
-/** The extensions of voting that the proposal's record shows.
- * @param {Pick<Proposal, "halted_ms" | "extended_ms">} shown */
-export const extensions = ({ halted_ms, extended_ms }) => [
+/** The reasons why voting did not last for its regular period.
+ * @param {Pick<Proposal, "halted_ms" | "extended_ms" | "ended_early">} shown */
+export const periodChanges = ({ halted_ms, extended_ms, ended_early }) => [
 	halted_ms && quiet(t("time.halted", { time: timeLeft(Number(halted_ms)) })),
 	extended_ms &&
 		quiet(t("time.extended", { time: timeLeft(Number(extended_ms)) })),
+	ended_early && quiet(t("time.endedEarly")),
 ];
 
 /** SPEC authority 4.1. @param {string | undefined} from @param {string} advice */
@@ -302,7 +307,7 @@ export const summary = (about, heading = "h3") =>
 		labels(about),
 		h(heading, "", proposalLink(about)),
 		deadline(about),
-		winnersLine(about) ?? (about.tally && new ListTally(about.tally, about.vetoed)),
+		winnersLine(about) ?? (about.tally && new ListTally(about.tally, about.vetoed, about.ended_early)),
 	);
 
 /** Equal for proposals whose deadlines read the same. @param {Row} about */

@@ -5,7 +5,7 @@ import { askRows, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { isOnChain } from "../protocol/actions.js";
 import { readTimelock } from "../protocol/review.js";
-import { shownEndMs } from "./summary.js";
+import { endText } from "./summary.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 
@@ -26,7 +26,7 @@ export async function vetoPeriod(shown) {
 	if (state !== "queued")
 		return open(
 			t("veto.untilResult"),
-			...(voting_end_ms && ["submitted", "voting"].includes(state) ? [t("veto.votingEnds", { time: moment(shownEndMs(shown)) })] : []),
+			...(voting_end_ms && ["submitted", "voting"].includes(state) ? [t("veto.votingEnds", { time: endText(shown) })] : []),
 			...(shown.actions.length ? [t("veto.timelock")] : []),
 		);
 	if (election?.handover_ms) return over();

@@ -66,11 +66,18 @@ export function keepsDates(row, seats, pending) {
 	return Number(pending.voting_end_ms) <= Math.max(handoverMs, Number(row.called_ms) + TIMELY_MS);
 }
 
+/** Whether a public yes/no vote without a chosen end ends as soon as its outcome is certain: SPEC governance 7.
+ * @param {Record<string, {value: string}>} params */
+export function hasEarlyEnds(params) {
+	const isSet = (/** @type {string} */ name) => Number(params[name]?.value) > 0;
+	return isSet("vote.early_end") && !isSet("members.equal") && !isSet("power.token");
+}
+
 /** The shortest time from a call to its opening: SPEC offices 2.
  * @param {Office} row @param {string} type @param {Record<string, {value: string}>} params */
 export function nominationMs({ nomination_ms }, type, params) {
 	const value = (/** @type {string} */ name) => Number(params[name]?.value ?? 0);
-	const usual = value("members.protection") && Math.min(value(`${type}.voting_ms`), DEFAULT_NOMINATION_MS);
+	const usual = value("members.protection") || hasEarlyEnds(params) ? Math.min(value(`${type}.voting_ms`), DEFAULT_NOMINATION_MS) : 0;
 	return Math.max(value(`${type}.delay_ms`), Number(nomination_ms) || usual);
 }
 

@@ -11,7 +11,7 @@ import { decodeMinutes } from "./minutes.js";
 import { demandGenesisHash, Network } from "./network.js";
 import { textHash } from "./proposal.js";
 import { demandId } from "./proven.js";
-import { decodeAccount, decodeClosed, decodeProposal, decodeText, decodeTextSummary, decodeThresholds, mayHaveSets, recordKey } from "./records.js";
+import { decodeAccount, decodeClosed, decodeProposal, decodeText, decodeTextSummary, decodeThresholds, hasEndedEarly, mayHaveSets, recordKey } from "./records.js";
 import { genesisToken } from "./token.js";
 import { checkDates, checkVote, isOutcomeVerified } from "./vote-binding.js";
 import { checkRelations, decodeRows } from "./vote-relations.js";
@@ -158,7 +158,7 @@ export async function checkContents(site, file, { number, records, time_ms, heig
 			changed_keys: [...check.changedKeys].map((index) => ({ index, name: nameIn(vote, check.record("A", index)) })),
 			outcome_verified: isOutcomeVerified(vote) && !lacksSets },
 		vote: asResponse({ proposal: number, id, type, state, privacy, ratifies, voting_start_ms, voting_end_ms, election,
-			title: contents.title, description: contents.description, actions, tally }),
+			title: contents.title, description: contents.description, actions, tally, ...hasEndedEarly(vote) ? { ended_early: true } : {} }),
 	};
 }
 

@@ -103,6 +103,12 @@ export function decodeProposal(record) {
 	return decodeAll(record, readProposal);
 }
 
+/** Whether the record shows that voting ended early because its outcome was certain: SPEC governance 7. For an
+ * emergency vote, or one that ended during an extension, only the network's parameters could show that.
+ * @param {ProposalRecord} vote */
+export const hasEndedEarly = ({ type, snapshot_height, voting_start_ms, voting_end_ms, rules }) =>
+	snapshot_height > 0n && type !== "emergency" && voting_end_ms < voting_start_ms + rules.voting_ms;
+
 /** Decodes the further sets of thresholds of a vote (`1`): SPEC authority 1.1.
  * @param {Bytes} record */
 export function decodeThresholds(record) {

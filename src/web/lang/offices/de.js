@@ -33,6 +33,7 @@ const phrases = {
 	"office.create": "Amt anlegen",
 	"office.defineVote": "Die Abstimmung über diese Regeln",
 	"office.defineTime": "Dauer bis zum Inkrafttreten: {time}.",
+	"office.defineTimeAtMost": "Dauer bis zum Inkrafttreten: höchstens {time}.",
 	"office.hide": "Wahl vertraulicher abhalten",
 	"office.hideHint": "Termine und Kandidaturen bleiben.",
 	"office.replace": "Wahl vorziehen oder vertraulicher abhalten",

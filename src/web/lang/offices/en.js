@@ -31,6 +31,7 @@ const phrases = {
 	"office.create": "Create the office",
 	"office.defineVote": "The vote on these rules",
 	"office.defineTime": "Time until they can take effect: {time}.",
+	"office.defineTimeAtMost": "Time until they can take effect: at most {time}.",
 	"office.hide": "Make the election more private",
 	"office.hideHint": "The dates and the candidates stay.",
 	"office.replace": "Make the election earlier or more private",

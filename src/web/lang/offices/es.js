@@ -33,6 +33,7 @@ const phrases = {
 	"office.create": "Crear el cargo",
 	"office.defineVote": "La votación sobre estas reglas",
 	"office.defineTime": "Plazo hasta su entrada en vigor: {time}.",
+	"office.defineTimeAtMost": "Plazo hasta su entrada en vigor: como máximo {time}.",
 	"office.hide": "Hacer la elección más privada",
 	"office.hideHint": "Se mantienen las fechas y las candidaturas.",
 	"office.replace": "Adelantar la elección o hacerla más privada",

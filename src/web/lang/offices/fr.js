@@ -33,6 +33,7 @@ const phrases = {
 	"office.create": "Créer la fonction",
 	"office.defineVote": "Le vote sur ces règles",
 	"office.defineTime": "Délai avant leur entrée en vigueur : {time}.",
+	"office.defineTimeAtMost": "Délai avant leur entrée en vigueur : {time} au plus.",
 	"office.hide": "Rendre l’élection plus confidentielle",
 	"office.hideHint": "Les dates et les candidatures restent.",
 	"office.replace": "Avancer l’élection ou la rendre plus confidentielle",

@@ -71,6 +71,7 @@ const phrases = {
 	"power.least": "Bei manchen Themen haben Sie nur {amount}.",
 	"propose.bounds": "Vorlauf: {delay} bis {latest}. Dauer: {least} bis {most}.",
 	"propose.dates": "Zeitraum wählen",
+	"propose.endsEarly": "Sobald das Ergebnis feststeht; Höchstdauer: {time}",
 	"propose.actions": "Wirkungen (optional)",
 	"propose.more": "Weitere Optionen",
 	"propose.draft": "Als Entwurf speichern",

@@ -69,6 +69,7 @@ const phrases = {
 	"power.least": "On some subjects, you have only {amount}.",
 	"propose.bounds": "Voting can open {delay} to {latest} from now and can last {least} to {most}.",
 	"propose.dates": "Choose the dates",
+	"propose.endsEarly": "As soon as the outcome is certain, and at the latest after {time}",
 	"propose.actions": "Effects (optional)",
 	"propose.more": "More options",
 	"propose.draft": "Save as draft",

@@ -71,6 +71,7 @@ const phrases = {
 	"power.least": "En algunos temas solo tiene {amount}.",
 	"propose.bounds": "Antelación: de {delay} a {latest}. Duración: de {least} a {most}.",
 	"propose.dates": "Elegir las fechas",
+	"propose.endsEarly": "En cuanto el resultado sea seguro, y a más tardar tras {time}",
 	"propose.actions": "Efectos (opcional)",
 	"propose.more": "Más opciones",
 	"propose.draft": "Guardar como borrador",

@@ -71,6 +71,7 @@ const phrases = {
 	"power.least": "Sur certains sujets, vous n’avez que {amount}.",
 	"propose.bounds": "Préavis : de {delay} à {latest}. Durée : de {least} à {most}.",
 	"propose.dates": "Choisir les dates",
+	"propose.endsEarly": "Dès que le résultat est acquis, et au plus tard après {time}",
 	"propose.actions": "Effets (facultatif)",
 	"propose.more": "Plus d’options",
 	"propose.draft": "Enregistrer le brouillon",

@@ -77,3 +77,12 @@ def test_version_11_is_not_called_unsafe(context: Context) -> None:
         app.lacks("little support")
         app.press("Upgrade the voting rules")
         app.says("No such case was found")
+
+
+def test_version_12_is_upgraded_only_on_request(context: Context) -> None:
+    with App(context, exposed_network(context, preset=None, protocol=12)) as app:
+        app.sign_in("ana")
+        app.go("/")
+        app.lacks("older voting rules")
+        app.go("/propose?remedy")
+        app.says("Upgrades the rules to version 13")
