@@ -42,11 +42,28 @@ struct admin_client {
 
 /* --- Errors --- */
 
+/* The rest of a message that begins with the error's sentence, or NULL. */
+static const char *after_sentence(enum err code, const char *message)
+{
+	const char *sentence = error_info(code)->sentence;
+	const size_t size = strlen(sentence);
+
+	if (strncmp(message, sentence, size) != 0)
+		return NULL;
+	if (strncmp(message + size, ": ", 2) == 0)
+		return message + size + 2;
+	return message[size] ? NULL : "";
+}
+
 enum err admin_error_set(struct admin_error *error, enum err code,
 			 const char *context)
 {
 	const struct error_info *info = error_info(code);
+	/* Callers pass on the complete message of an earlier error. */
+	const char *rest = context ? after_sentence(code, context) : NULL;
 
+	if (rest)
+		context = rest;
 	memset(error, 0, sizeof(*error));
 	error->code = code;
 	error->number = (int)code;
@@ -99,13 +116,9 @@ enum err admin_error_take(struct admin_error *error, const json_t *object)
 
 const char *admin_error_context(const struct admin_error *error)
 {
-	const char *sentence = error_info(error->code)->sentence;
-	const size_t size = strlen(sentence);
+	const char *rest = after_sentence(error->code, error->message);
 
-	return strncmp(error->message, sentence, size) == 0 &&
-			       strncmp(error->message + size, ": ", 2) == 0
-		       ? error->message + size + 2
-		       : error->message;
+	return rest && rest[0] ? rest : error->message;
 }
 
 /* --- A node that hangs --- */

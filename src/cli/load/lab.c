@@ -37,7 +37,7 @@ enum err lab_call(const struct lab *lab, uint32_t index, const char *method,
 			      &error);
 	if (e)
 		err_set(text, e, "%s: %.200s", lab->net->nodes[index].name,
-			error.message);
+			admin_error_context(&error));
 	admin_client_close(&client);
 	return e;
 }

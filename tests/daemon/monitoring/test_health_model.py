@@ -236,3 +236,12 @@ def test_health_event_loop_hangs(context):
         expect_in("hangs: its socket is open", error["message"])
     wait_until("it is live and ready", 60,
                lambda: [probe(port, path)[0] for path in ("/live", "/ready")] == [200, 200])
+
+
+def test_a_stopped_node_is_reported_once(context):
+    """The command passes the error of its request on to its own error."""
+    done = subprocess.run(
+        [f"{context.build}/bcai-gov", "--data-dir", context.folder, "chain", "adopt", "--gateway",
+         "0x" + "11" * 20, "--endpoint", "http://127.0.0.1:1"],
+        stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=60, check=False)
+    expect(done.stderr, (done.returncode, done.stderr.count("cannot reach the node")), (2, 1))
