@@ -15,6 +15,7 @@ void affected_votes_find(struct affected_votes *out, const struct ledger *l)
 	const struct history_gap gap = {last->time_ms, clock_wall_ms()};
 
 	out->count = 0;
+	out->validator = (struct public_key){{0}};
 	if (!set || set->count != 1)
 		return;
 	out->validator = set->list[0].key;

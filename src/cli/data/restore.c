@@ -480,6 +480,20 @@ static void keep_passphrase(const struct cli *cli,
 			 dir);
 }
 
+/* Only the withdrawals of a sole validator wait for its backups. */
+static bool has_waiting_withdrawals(const struct config *config,
+				    const struct checked_backup *b)
+{
+	bool has_funds = false;
+
+	for (unsigned i = 0; i < config->main_chain_count; i++)
+		has_funds |=
+			config_chain_has_contracts(config->main_chain[i]) &&
+			!config->main_chain[i]->anchor_only;
+	return has_funds && public_key_equal(&b->history.affected.validator,
+					     &b->file->about.node);
+}
+
 static void resume_rotation(const struct cli *cli,
 			    const struct checked_backup *b)
 {
@@ -493,8 +507,8 @@ static void resume_rotation(const struct cli *cli,
 		backup_state_resume(cli, &b->history.end, b->secrets.size > 0);
 		cli_note(cli,
 			 "note: schedule `backup rotate` on this machine too");
-	} else if (config_get(set)->main_chain_count > 0) {
-		cli_note(cli, "note: on the only validator, run `backup "
+	} else if (has_waiting_withdrawals(config_get(set), b)) {
+		cli_note(cli, "note: this is the only validator; run `backup "
 			      "rotate DIRECTORY` before the start, so that "
 			      "withdrawals wait for their backup");
 	}

@@ -339,3 +339,19 @@ def test_restore_killed(context):
             break
     node.start()
     require(not list(own.rglob("restoring")), "a start leaves a restore's files")
+
+
+@pytest.mark.parametrize("validators, anchor_only, is_advised",
+                         [(1, "false", True), (1, "true", False), (2, "false", False)])
+def test_restore_advises_rotation_only_if_withdrawals_wait(context, validators, anchor_only, is_advised):
+    net = context.network(validators=validators)
+    node, file = net.nodes[0], os.path.join(context.folder, "backup")
+    own = at(net, node.folder)
+    own("backup", "create", file)
+    node.stop()
+    contracts = "".join(f', {name}: "0x{str(i) * 40}"' for i, name in enumerate(
+        ("gateway", "treasury", "vault", "parameters", "token"), 1))
+    with open(f"{node.folder}/config.yaml", "a") as config:
+        config.write('main_chain:\n  - {chain_id: 31337, endpoints: ["http://127.0.0.1:1"], '
+                     f"anchor_only: {anchor_only}{contracts}}}\n")
+    assert ("withdrawals wait" in own("restore", file, "--replace").err) == is_advised
