@@ -8,7 +8,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-#define MORE_BYTES sizeof("; 999 more are missing")
+#define MORE_BYTES sizeof("; 999 more do not count")
 
 void diagnosis_make(struct diagnosis *out, const struct node *n)
 {
@@ -26,6 +26,27 @@ void diagnosis_append(char text[ERR_TEXT_BYTES], const char *format, ...)
 	va_end(arguments);
 }
 
+static bool is_missing(enum absence absence)
+{
+	return absence == ABSENCE_DISCONNECTED ||
+	       absence == ABSENCE_UNRESPONSIVE;
+}
+
+static void count_rest(char text[ERR_TEXT_BYTES], const struct absentee *list,
+		       size_t count)
+{
+	bool are_missing = true;
+
+	for (size_t i = 0; i < count; i++)
+		are_missing &= is_missing(list[i].absence);
+	if (are_missing)
+		diagnosis_append(text, "; %zu more %s missing", count,
+				 count == 1 ? "is" : "are");
+	else
+		diagnosis_append(text, "; %zu more %s not count", count,
+				 count == 1 ? "does" : "do");
+}
+
 void diagnosis_name(char text[ERR_TEXT_BYTES], const struct node *n,
 		    const struct absentee *list, size_t count)
 {
@@ -40,24 +61,36 @@ void diagnosis_name(char text[ERR_TEXT_BYTES], const struct node *n,
 		if (strlen(text) + reserve <= ERR_TEXT_BYTES)
 			continue;
 		text[used] = '\0';
-		diagnosis_append(text, "; %zu more %s missing", count - i,
-				 count - i == 1 ? "is" : "are");
+		count_rest(text, &list[i], count - i);
 		return;
 	}
 }
 
-void diagnosis_name_absent(char text[ERR_TEXT_BYTES], const struct diagnosis *d)
+/* The missing validators come first, because the others may only wait for them.
+ * Validators with the absence `skipped` are not named. */
+static void name_absent(char text[ERR_TEXT_BYTES], const struct diagnosis *d,
+			enum absence skipped)
 {
 	const struct electorate *voters = d->facts.voters;
 	struct absentee list[VOTERS_MAX];
 	size_t count = 0;
 
-	for (uint32_t v = 0; v < voters->count; v++) {
-		if (d->result.absences[v] != ABSENCE_NONE)
-			list[count++] = (struct absentee){
-				&voters->voters[v].key, d->result.absences[v]};
+	for (int pass = 0; pass < 2; pass++) {
+		for (uint32_t v = 0; v < voters->count; v++) {
+			const enum absence absence = d->result.absences[v];
+
+			if (absence != ABSENCE_NONE && absence != skipped &&
+			    is_missing(absence) == (pass == 0))
+				list[count++] = (struct absentee){
+					&voters->voters[v].key, absence};
+		}
 	}
 	diagnosis_name(text, d->node, list, count);
+}
+
+void diagnosis_name_absent(char text[ERR_TEXT_BYTES], const struct diagnosis *d)
+{
+	name_absent(text, d, ABSENCE_NONE);
 }
 
 /* The guide's procedure abandons finalised blocks, so it is not offered while a
@@ -115,15 +148,30 @@ static void explain_behind(char *out, const struct diagnosis *d)
 		diagnosis_append(out, ", and is applying the last blocks");
 }
 
+/* The validators of a new network sign only once enough of them are connected.
+ * Until then, the waiting validators are not the cause. */
 static void explain_no_quorum(char *out, const struct diagnosis *d)
 {
+	const struct electorate *voters = d->facts.voters;
+	const uint64_t quorum = electorate_quorum(voters);
+	uint64_t present = d->result.online_weight;
+
+	for (uint32_t v = 0; v < voters->count; v++)
+		if (d->result.absences[v] == ABSENCE_RECALLING)
+			present += voters->voters[v].weight;
+
+	const bool await_others =
+		present > d->result.online_weight && present < quorum;
+
 	diagnosis_append(out,
 			 "no quorum: validators with weight %" PRIu64
-			 " of %" PRIu64
-			 " are reachable and voting, but %" PRIu64 " is needed",
-			 d->result.online_weight, d->facts.voters->total,
-			 electorate_quorum(d->facts.voters));
-	diagnosis_name_absent(out, d);
+			 " of %" PRIu64 " are %s, but %" PRIu64 " is needed",
+			 await_others ? present : d->result.online_weight,
+			 voters->total,
+			 await_others ? "voting or waiting for peers"
+				      : "reachable and voting",
+			 quorum);
+	name_absent(out, d, await_others ? ABSENCE_RECALLING : ABSENCE_NONE);
 }
 
 void diagnosis_explain(char out[ERR_TEXT_BYTES], const struct diagnosis *d,
