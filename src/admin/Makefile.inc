@@ -44,6 +44,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/election_methods.c src/admin/methods/election_methods.h \
 	src/admin/methods/epoch_methods.c \
 	src/admin/methods/find_methods.c \
+	src/admin/methods/control_values.c src/admin/methods/control_values.h \
 	src/admin/methods/exposure_methods.c src/admin/methods/exposure_methods.h \
 	src/admin/methods/gap_values.c src/admin/methods/gap_values.h \
 	src/admin/methods/governance_methods.c \

@@ -59,6 +59,8 @@ struct bridge_host {
 
 	/* Raise an alert. `proposal` is 0 if it concerns no proposal. */
 	void (*alert)(void *context, const char *kind, uint32_t proposal);
+	/* Report a validator whose token data this node cannot confirm. */
+	void (*dispute)(void *context, const struct public_key *validator);
 	/* Write a validator's label for use in a message. */
 	void (*label)(void *context, char out[NODE_LABEL_BYTES],
 		      const struct public_key *key);

@@ -387,7 +387,9 @@ static const struct rule RULES[RULE_COUNT] = {
 		"The node sends a [notification]"
 		"(operations/notifications.md#changes-of-control) for each "
 		"proposal; Prometheus fires once for each kind.",
-	.wake = "Page only if voting ends before the next working day.",
+	.wake = "Page only if voting can end before the next working day. A "
+		"vote that ends \"at the latest\" at some time can end at any "
+		"moment, and then only its timelock remains.",
 },
 [RULE_CONTROL_PASSED] = {
 	"ControlPassed", SEVERITY_WARNING,

@@ -150,7 +150,7 @@ const char *rule_anchor(char out[RULE_ANCHOR_BYTES], const struct rule *rule);
 uint32_t rule_for_s(const struct rule *rule, uint32_t drill_s);
 double comparison_threshold(const struct comparison *c, uint32_t drill_s);
 
-#define RULE_SENTENCE_BYTES 384
+#define RULE_SENTENCE_BYTES 512
 /* Return the rule's summary with {value} and {label} substituted. */
 const char *rule_fill(char out[RULE_SENTENCE_BYTES], const struct rule *rule,
 		      const char *value, const char *label);

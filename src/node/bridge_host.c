@@ -3,6 +3,7 @@
 #include "base/network_time.h"
 #include "bridge/bridge.h"
 #include "node/archive/archive.h"
+#include "node/monitor/concerned.h"
 #include "node/monitor/hooks.h"
 #include "node/state.h"
 #include "node/sync/closed_ballots.h"
@@ -87,6 +88,11 @@ static void alert(void *context, const char *kind, uint32_t proposal)
 	admin_publish(n->admin, &ev);
 }
 
+static void dispute(void *context, const struct public_key *validator)
+{
+	concerned_note(context, RULE_POWER_DISPUTED, validator);
+}
+
 static void label(void *context, char out[NODE_LABEL_BYTES],
 		  const struct public_key *key)
 {
@@ -169,6 +175,7 @@ enum err bridge_host_open(struct node *n, struct err_text *text)
 		.send = send_message,
 		.relay = relay,
 		.alert = alert,
+		.dispute = dispute,
 		.label = label,
 		.respond = respond,
 		.resume = resume,

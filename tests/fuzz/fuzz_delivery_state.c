@@ -14,7 +14,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 static void tell(const json_t *notice)
 {
-	const struct alert_origin from = {"here", "net"};
+	const struct alert_origin from = {"here", "net", "here"};
 	json_t *message = alert_message_body(notice, &from);
 	char *body = json_dumps(message, JSON_COMPACT);
 

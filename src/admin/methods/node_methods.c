@@ -1,6 +1,7 @@
 /* What the node knows of itself and its peers. */
 #include "admin/server/server.h"
 
+#include "admin/methods/control_values.h"
 #include "admin/methods/exposure_methods.h"
 #include "admin/methods/values.h"
 #include "base/arena.h"
@@ -98,6 +99,7 @@ enum err rpc_NODE_STATUS_handler(struct rpc_call *call)
 {
 	struct admin_status st = {.version = ""};
 	json_t *o = json_object();
+	json_t *control = control_warning_value(call);
 
 	call->server->backend->status(call->server->ctx, &st);
 	json_put(o, "version", word(st.version));
@@ -131,6 +133,8 @@ enum err rpc_NODE_STATUS_handler(struct rpc_call *call)
 	json_put_flag(o, "meeting_in_session", has_meeting_in_session(call));
 	if (json_get_flag(call->params, "instance"))
 		json_put(o, "instance", instance_value());
+	if (control)
+		json_put(o, "control_warning", control);
 	call->result = o;
 	return ERR_OK;
 }
@@ -139,6 +143,7 @@ enum err rpc_NODE_HEALTH_handler(struct rpc_call *call)
 {
 	struct admin_check *checks = mem_alloc(CHECKS_MAX * sizeof(*checks));
 	json_t *list = json_array();
+	json_t *control = control_warning_value(call);
 	bool healthy = true;
 	size_t n = at_most(call->server->backend->health(call->server->ctx,
 							 checks, CHECKS_MAX),
@@ -156,6 +161,10 @@ enum err rpc_NODE_HEALTH_handler(struct rpc_call *call)
 		healthy = healthy && checks[i].ok;
 	}
 	free(checks);
+	if (control)
+		json_push(list,
+			  json_pack("{ss sb sb so}", "name", "control", "ok",
+				    true, "warning", true, "text", control));
 	call->result = json_object();
 	json_put(call->result, "healthy", json_boolean(healthy));
 	json_put(call->result, "checks", list);

@@ -2,6 +2,7 @@
  * set changes. */
 #include "admin/server/server.h"
 
+#include "admin/methods/control_values.h"
 #include "admin/methods/values.h"
 #include "base/arena.h"
 #include "consensus/evidence.h"
@@ -15,7 +16,6 @@
 
 /* Anybody can declare a node, so only the most recent candidates are listed. */
 #define CANDIDATES_MAX	   256u
-#define CONTROL_ROWS_MAX   256u
 #define DEFAULT_MAX_AGE_MS 10000u
 
 json_t *linked_value(const struct governance *g, const struct public_key *key)
@@ -292,34 +292,6 @@ static void put_quorum(json_t *o, const struct rpc_call *call,
 			push_missing(o, call, &rows[i].node_id,
 				     rows[i].absence);
 	}
-}
-
-/* Like the alerts about them, the list is only for the operator. */
-static void put_control_proposals(json_t *o, const struct rpc_call *call)
-{
-	const struct admin_server *s = call->server;
-
-	if (call->conn->is_public || !s->backend->control_proposals)
-		return;
-
-	struct admin_control_proposal *rows =
-		mem_take(CONTROL_ROWS_MAX * sizeof(*rows));
-	json_t *list = json_array();
-	size_t total = 0;
-	const size_t count = s->backend->control_proposals(
-		s->ctx, rows, CONTROL_ROWS_MAX, &total);
-
-	for (size_t i = 0; i < count; i++)
-		json_push(list, json_pack("{so ss so}", "proposal",
-					  json_count(rows[i].proposal), "kind",
-					  rows[i].kind, "text",
-					  json_cstring(rows[i].text)));
-	free(rows);
-	if (total > 0) {
-		json_put(o, "control_proposals", json_incref(list));
-		json_put(o, "control_proposals_total", json_count(total));
-	}
-	json_decref(list);
 }
 
 enum err rpc_VALIDATOR_CAN_STOP_handler(struct rpc_call *call)

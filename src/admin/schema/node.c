@@ -117,6 +117,10 @@ static const struct rpc_field NODE_STATUS_RESULT[] = {
 	 "node; absent unless requested"},
 	{"meeting_in_session", "boolean or absent", UNIT_NONE,
 	 "True while a meeting is in session; otherwise absent"},
+	{"control_warning", "string or absent", UNIT_TEXT,
+	 "Description of the most serious pending proposal that changes the "
+	 "control of the network; absent if there is none, over HTTP, and "
+	 "until the node has caught up"},
 	FIELDS_END};
 
 static const struct rpc_param NODE_STATUS_PARAMS[] = {

@@ -108,10 +108,12 @@ void power_dispute(struct power_work *w, const struct power_page *page,
 		   const char *subject)
 {
 	const struct bridge_host *host = &w->main->host;
+	const struct public_key *sponsor =
+		&power_validators(w)->list[page->sponsor].key;
 	char label[NODE_LABEL_BYTES];
 
-	host->label(host->context, label,
-		    &power_validators(w)->list[page->sponsor].key);
+	host->dispute(host->context, sponsor);
+	host->label(host->context, label, sponsor);
 	err_set(&w->dispute, ERR_CHAIN_ANSWER,
 		"this node did not confirm %s from validator %s; one of the "
 		"two has a faulty RPC endpoint, or that validator is dishonest",

@@ -50,6 +50,7 @@ const struct cli_command COMMAND_HEALTH = {
 		"Checks disk space and inodes, storage, quorum, the validator "
 		"set, sync, signing, finality, the mempool, upgrades, peers, "
 		"the clock and any EVM chains. Exits with 6 if a check fails. "
+		"A pending change of the network's control is a warning. "
 		"If the network lacks the rules against a takeover by a "
 		"minority, a warning gives the proposal that adds them.",
 	.is_local = true,

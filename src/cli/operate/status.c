@@ -174,6 +174,14 @@ static void show_protocol(const struct cli *cli, const json_t *s)
 	color_end(cli);
 }
 
+static void show_control(const json_t *s)
+{
+	const char *warning = json_get_text(s, "control_warning");
+
+	if (warning[0])
+		printf("control   %s\n", warning);
+}
+
 /* Only what stands on a chain: a node's own journal proves nothing. */
 static void show_anchor(const json_t *a)
 {
@@ -235,6 +243,7 @@ static void show_status(struct cli *cli, const json_t *s)
 	show_quorum(s);
 	show_signing(s);
 	show_protocol(cli, s);
+	show_control(s);
 	show_open(s);
 	show_anchor(json_object_get(s, "anchor"));
 }
@@ -350,7 +359,8 @@ const struct cli_command COMMAND_STATUS = {
 	.arguments = "",
 	.doc = "Show sync state, peers, signing and open proposals",
 	.details = "Also lists the proposals on which your key has not voted "
-		   "yet. A quorum is more than two thirds of the validators' "
+		   "yet, and a pending change of the network's control. A "
+		   "quorum is more than two thirds of the validators' "
 		   "weight; a view is a round of consensus.",
 	.options = STATUS_OPTIONS,
 	.output = STATUS_OUTPUT,

@@ -446,7 +446,7 @@ static void add_vote(struct node *n, struct slot *s,
 	char label[NODE_LABEL_BYTES];
 
 	if (differs(s, v)) {
-		monitor_on_mismatch(n, v->height);
+		monitor_on_mismatch(n, v->height, v->epoch, v->voter);
 		if (lasting_is_due(&n->checkpoints->other_state,
 				   clock_mono_ms()))
 			log_warn(LEDGER,

@@ -136,7 +136,7 @@ void evidence_keep(struct node *n, const struct evidence *e)
 	    !epoch_key(n, e->epoch, e->signer, &event.account))
 		return;
 	remember(n, e);
-	monitor_on_evidence(n);
+	monitor_on_evidence(n, &event.account);
 	raw = encode(e);
 	log_warn(CONSENSUS,
 		 "EVIDENCE: misbehaviour by %svalidator %s: %s in %s %llu",

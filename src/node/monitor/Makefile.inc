@@ -2,6 +2,7 @@ libnode_a_SOURCES += \
 	src/node/monitor/alerts.c src/node/monitor/alerts.h \
 	src/node/monitor/assessment.c src/node/monitor/assessment.h \
 	src/node/monitor/availability.c src/node/monitor/availability.h \
+	src/node/monitor/concerned.c src/node/monitor/concerned.h \
 	src/node/monitor/control_watch.c src/node/monitor/control_watch.h \
 	src/node/monitor/coverage.c src/node/monitor/coverage.h \
 	src/node/monitor/delays.c src/node/monitor/delays.h \

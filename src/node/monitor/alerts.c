@@ -5,6 +5,7 @@
 #include "base/log.h"
 #include "base/network_time.h"
 #include "node/api/backend.h"
+#include "node/monitor/concerned.h"
 #include "node/monitor/control_watch.h"
 #include "node/monitor/coverage.h"
 #include "node/monitor/failed_decisions.h"
@@ -103,14 +104,17 @@ static void describe(struct node_alert *out, const struct node *n,
 	if (id == RULE_DECISION_NOT_EXECUTED)
 		failed_decisions_describe(out->sentence, n, (unsigned)v->value);
 	control_watch_describe(out->sentence, n, id, series);
+	concerned_append(out->sentence, n, id);
 }
 
 static void tell(void *arg, enum rule_id id, size_t series)
 {
-	const struct node *n = arg;
+	struct node *n = arg;
 	struct node_alert alert;
 
 	describe(&alert, n, id, series);
+	if (alert.state != RULE_FIRING)
+		concerned_forget(n, id);
 	/* control_watch.c logs each proposal. */
 	if (alert.state == RULE_FIRING &&
 	    rule_is_about_control(alert.rule->name))

@@ -3,8 +3,11 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
-#include "base/hex.h"
 #include "base/log.h"
+#include "base/protocol.h"
+#include "base/span.h"
+#include "governance/proposals/early_end.h"
+#include "node/commit/commit.h"
 #include "node/monitor/internal.h"
 
 #include <inttypes.h>
@@ -17,7 +20,7 @@
 	(1U << STATE_SUBMITTED | 1U << STATE_VOTING | 1U << STATE_DECRYPTING | \
 	 1U << STATE_COUNTING)
 #define LIVE_STATES (UNDECIDED_STATES | 1U << STATE_QUEUED)
-#define PART_BYTES  128U
+#define PART_BYTES  160U
 
 _Static_assert((int)LABEL_CONTROL_COUNT == (int)CONTROL_KINDS,
 	       "a label for each kind");
@@ -62,7 +65,8 @@ static void add(struct node *n, uint32_t number)
 	struct control_watch *w = n->monitor->control;
 	struct control_proposal x = {
 		.number = number,
-		.height = ledger_last_block(n->ledger)->height};
+		.height = ledger_last_block(n->ledger)->height,
+		.is_new = n->monitor->has_caught_up};
 
 	if (!control_classify(&x.change, governance_of(n), number) ||
 	    x.change.kinds == 0)
@@ -145,12 +149,15 @@ static void reclassify_if_needed(struct control_watch *w,
 		control_classify(&w->list[i].change, g, w->list[i].number);
 }
 
-static enum control_stage stage_of(const struct proposal *p)
+/* A vote can be settled within a second, and must still be reported as proposed
+ * before it is reported as passed. */
+static enum control_stage stage_of(const struct control_proposal *x,
+				   const struct proposal *p)
 {
 	if (p->state == STATE_SUBMITTED)
 		return CONTROL_SUBMITTED;
-	return UNDECIDED_STATES >> p->state & 1 ? CONTROL_OPENED
-						: CONTROL_PASSED;
+	return x->is_new || UNDECIDED_STATES >> p->state & 1 ? CONTROL_OPENED
+							     : CONTROL_PASSED;
 }
 
 static uint32_t support_of(const struct governance *g, const struct proposal *p)
@@ -176,9 +183,10 @@ static bool update(const struct node *n, struct control_proposal *x)
 	if (x->change.kinds == 0)
 		return false;
 	x->is_logged &= x->kind == control_worst_kind(&x->change) &&
-			x->stage == stage_of(p);
+			x->stage == stage_of(x, p);
 	x->kind = control_worst_kind(&x->change);
-	x->stage = stage_of(p);
+	x->stage = stage_of(x, p);
+	x->is_new &= x->height > commit_durable_height(n);
 	x->support = support_of(g, p);
 	if (is_live(p))
 		return true;
@@ -297,21 +305,63 @@ static const char *dated(char out[PART_BYTES], const char *words, uint64_t ms)
 	return out;
 }
 
-static const char *deadline_text(char out[PART_BYTES], const struct proposal *p)
+/* The end of such a vote promises no time to react; only its timelock does. */
+static void add_early_end(char out[PART_BYTES], const struct proposal *p)
 {
-	if (p->state == STATE_SUBMITTED)
-		return proposal_deadline_ms(p) == UINT64_MAX
-			       ? "Voting has not opened yet"
-			       : dated(out, "Voting is planned from",
-				       p->voting_start_ms);
-	if (p->state == STATE_VOTING)
-		return dated(out, "Voting is open until", p->voting_end_ms);
+	size_t used = strlen(out);
+	char span[SPAN_BYTES];
+
+	used += (size_t)snprintf(
+		out + used, PART_BYTES - used,
+		"%s ends as soon as the outcome is settled",
+		p->state == STATE_VOTING ? " at the latest, and" : ", and");
+	if (p->ratifies > 0)
+		return;
+	if (p->rules.timelock_ms == 0)
+		snprintf(out + used, PART_BYTES - used,
+			 "; no timelock follows");
+	else
+		snprintf(out + used, PART_BYTES - used,
+			 "; a timelock of %s follows",
+			 span_text(span, p->rules.timelock_ms));
+}
+
+static const char *deadline_text(char out[PART_BYTES],
+				 const struct governance *g,
+				 const struct proposal *p)
+{
+	if (p->state == STATE_SUBMITTED &&
+	    proposal_deadline_ms(p) == UINT64_MAX)
+		return "Voting has not opened yet";
+	if (p->state == STATE_SUBMITTED || p->state == STATE_VOTING) {
+		if (p->state == STATE_SUBMITTED)
+			dated(out, "Voting is planned from",
+			      p->voting_start_ms);
+		else
+			dated(out, "Voting is open until", p->voting_end_ms);
+		if (early_end_applies(governance_params(g), p))
+			add_early_end(out, p);
+		return out;
+	}
 	if (p->state == STATE_QUEUED)
 		return dated(out, "It has passed, and is due at",
 			     p->execute_after_ms);
 	return is_live(p) ? "Its ballots are being counted"
 			  : dated(out, "It has passed, and took effect at",
 				  p->ended_ms);
+}
+
+/* The texts of networks on earlier protocol versions stay unchanged. */
+static const char *label_of(char out[NODE_LABEL_BYTES], const struct node *n,
+			    const struct public_key *key)
+{
+	const uint32_t protocol = governance_protocol(
+		governance_of(n), ledger_last_block(n->ledger)->height);
+
+	return node_label(
+		out,
+		protocol >= PROTOCOL_EARLY_END ? concerned_name(n, key) : "",
+		key);
 }
 
 const char *control_proposal_text(char out[RULE_SENTENCE_BYTES],
@@ -323,12 +373,11 @@ const char *control_proposal_text(char out[RULE_SENTENCE_BYTES],
 	const struct concentration *c = &x->change.concentration;
 	char subjects[PART_BYTES] = "";
 	char deadline[PART_BYTES];
-	char key[HEX_SHORT_BYTES];
+	char label[NODE_LABEL_BYTES];
 	char share[CONCENTRATION_TEXT_BYTES] = "";
 
 	if (concentration_level(c) != CONCENTRATION_NONE)
-		concentration_text(share, c,
-				   hex_short(key, c->key.b, PUBLIC_KEY_BYTES));
+		concentration_text(share, c, label_of(label, n, &c->key));
 
 	const int size = snprintf(
 		out, RULE_SENTENCE_BYTES, "Proposal %" PRIu32 " %s %s%s%s. %s.",
@@ -336,7 +385,7 @@ const char *control_proposal_text(char out[RULE_SENTENCE_BYTES],
 		p->ratifies > 0 ? "ratifies the council's change of"
 				: "changes",
 		subjects_text(subjects, x->change.kinds), share[0] ? "; " : "",
-		share, deadline_text(deadline, p));
+		share, deadline_text(deadline, governance_of(n), p));
 
 	assert(size > 0);
 	return out;

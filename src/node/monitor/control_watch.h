@@ -1,5 +1,6 @@
 /* The list of proposals that change the control of the network, for the alerts
- * ControlProposed and ControlPassed, the log and `validator status`.
+ * ControlProposed and ControlPassed, the log, `status`, `health` and
+ * `validator status`.
  *
  * Each proposal is classified while the ledger has its actions, also during a
  * catch-up, so a proposal that passed while the node was off is reported too.
@@ -21,6 +22,7 @@ struct control_proposal {
 	uint32_t number;
 	struct control_change change;
 	uint64_t height; /* at which it was listed */
+	bool is_new;	 /* submitted while in sync, and not yet reported */
 
 	/* As of the last control_watch_on_second(). */
 	enum control_kind kind;

@@ -213,15 +213,20 @@ void monitor_on_durable(struct node *n)
 						   now_ms));
 }
 
-void monitor_on_evidence(struct node *n)
+void monitor_on_evidence(struct node *n, const struct public_key *signer)
 {
 	n->monitor->equivocations++;
+	concerned_note(n, RULE_DOUBLE_SIGN, signer);
 }
 
-void monitor_on_mismatch(struct node *n, uint64_t height)
+void monitor_on_mismatch(struct node *n, uint64_t height, uint32_t epoch,
+			 uint32_t voter)
 {
 	struct monitor *m = n->monitor;
+	struct public_key signer;
 
+	if (epoch_key(n, epoch, voter, &signer))
+		concerned_note(n, RULE_STATE_DIFFERS, &signer);
 	m->mismatches += height != m->mismatch_height;
 	m->mismatch_height = height;
 }

@@ -23,9 +23,10 @@ void monitor_on_applied(struct node *n, const struct ledger_update *up,
 			size_t refused);
 void monitor_on_durable(struct node *n);
 
-void monitor_on_evidence(struct node *n);
+void monitor_on_evidence(struct node *n, const struct public_key *signer);
 /* A validator signed a checkpoint at `height` that differs from this node's. */
-void monitor_on_mismatch(struct node *n, uint64_t height);
+void monitor_on_mismatch(struct node *n, uint64_t height, uint32_t epoch,
+			 uint32_t voter);
 /* Count a chain alert. `kind` is one of CHAIN_ALERTS. */
 void monitor_on_chain_alert(struct node *n, const char *kind);
 

@@ -3,6 +3,7 @@
 #ifndef BCAI_NODE_MONITOR_INTERNAL_H
 #define BCAI_NODE_MONITOR_INTERNAL_H
 
+#include "node/monitor/concerned.h"
 #include "node/monitor/failed_decisions.h"
 #include "node/monitor/hooks.h"
 #include "node/monitor/liveness.h"
@@ -64,6 +65,9 @@ struct monitor {
 	uint64_t detector_alerts[LABEL_DETECTOR_COUNT];
 	uint64_t chain_alerts[LABEL_CHAIN_ALERT_COUNT];
 	struct failed_decisions failed;
+	/* The nodes that have caused the alerts which are firing. */
+	struct concerned double_signers, mismatch_signers;
+	struct concerned barred_trustees, disputed_reporters;
 	struct control_watch *control;
 	double descriptors; /* NAN: not known */
 

@@ -9,6 +9,7 @@
 #include "governance/detectors/detect.h"
 #include "node/commit/commit.h"
 #include "node/monitor/alerts.h"
+#include "node/monitor/concerned.h"
 #include "node/monitor/monitor.h"
 #include "node/notify/control.h"
 #include "node/notify/decisions.h"
@@ -250,13 +251,15 @@ static json_t *event_notice(const struct collector *news,
 {
 	const struct rule *rule = rule_get(RULE_DETECTOR_ALERT);
 	const char *name = detector_name(a->kind);
+	char text[RULE_SENTENCE_BYTES];
 	json_t *o;
 
 	if (!delivery_state_is_news(delivery, a->time_ms, network_time_ms()) ||
 	    !is_wanted(news, rule) ||
 	    alert_settings_omit(&news->n->config->alerts, name))
 		return NULL;
-	o = alert_message_of_rule(rule, name, detector_sentence(a->kind),
+	o = alert_message_of_rule(rule, name,
+				  concerned_detector_text(text, news->n, a),
 				  a->time_ms);
 	json_put(o, "labels", json_pack("{so}", "number", json_u64(a->number)));
 	json_put(o, "evidence", admin_alert_value(news->n->admin, a));

@@ -213,7 +213,8 @@ static void for_ntfy(struct alert_request *r, const json_t *message)
 	snprintf(title, sizeof(title), "%s %s on %s",
 		 json_get_text(labels, "alertname"),
 		 json_get_text(message, "status"),
-		 json_get_text(labels, "instance"));
+		 json_get_text(json_object_get(message, "commonAnnotations"),
+			       "sender"));
 	for (char *c = title; *c; c++) {
 		if (*c < ' ' || *c > '~')
 			*c = '?';

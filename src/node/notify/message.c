@@ -138,12 +138,12 @@ static json_t *text_value(const json_t *notice, const char *description,
 	if (is_resolved(notice))
 		return json_format("resolved: %s on %s (network %s). %s%sThe "
 				   "alert was: %s",
-				   name, from->node, from->network, outcome,
+				   name, from->sender, from->network, outcome,
 				   outcome[0] ? " " : "", description);
 	return json_format("%s%s: %s on %s (network %s): %s",
 			   json_get_flag(notice, "repeat") ? "still " : "",
-			   json_get_text(notice, "severity"), name, from->node,
-			   from->network, description);
+			   json_get_text(notice, "severity"), name,
+			   from->sender, from->network, description);
 }
 
 /* --- Alertmanager's webhook, version 4 --- */
@@ -173,13 +173,15 @@ static json_t *labels_value(const json_t *notice,
 	return o;
 }
 
-static json_t *annotations_value(const json_t *notice)
+static json_t *annotations_value(const json_t *notice,
+				 const struct alert_origin *from)
 {
 	const char *runbook = json_get_text(notice, "runbook");
 	json_t *o = json_object();
 
 	json_put(o, "summary", json_string(json_get_text(notice, "summary")));
 	json_put(o, "description", description_value(notice));
+	json_put(o, "sender", json_cstring(from->sender));
 	if (runbook[0])
 		json_put(o, "runbook", json_string(runbook));
 	return o;
@@ -201,7 +203,7 @@ json_t *alert_message_body(const json_t *notice,
 {
 	const char *status = json_get_text(notice, "status");
 	json_t *labels = labels_value(notice, from);
-	json_t *annotations = annotations_value(notice);
+	json_t *annotations = annotations_value(notice, from);
 	json_t *print = fingerprint_value(labels);
 	json_t *alert = json_pack(
 		"{ss sO sO so so ss sO}", "status", status, "labels", labels,

@@ -19,8 +19,9 @@
 struct rule;
 
 struct alert_origin {
-	char node[64];
+	char node[64];	     /* the label `instance` */
 	const char *network; /* borrowed */
+	char sender[128];    /* the node's name for people */
 };
 
 json_t *alert_message_new(const char *name, const char *severity,

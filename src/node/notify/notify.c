@@ -13,6 +13,7 @@
 #include "config/alert_check.h"
 #include "net/address.h"
 #include "node/commit/commit.h"
+#include "node/monitor/concerned.h"
 #include "node/notify/channel.h"
 #include "node/notify/collect.h"
 #include "node/state.h"
@@ -158,6 +159,28 @@ static void open_channel(struct notify *t, size_t i, const char *address,
 	t->trials[i] = (struct trial){.notify = t, .courier = how};
 }
 
+/* Other operators know a validator by its name in the genesis. An account's
+ * name can change, so this is repeated once a second. */
+static void name_sender(struct notify *t)
+{
+	const struct node *n = t->n;
+	const struct public_key *key = secret_key_public(n->key);
+	const char *founder = genesis_validator_name(n->genesis, key);
+	const char *configured = n->config->node_name;
+	const char *name = concerned_name(n, key);
+	struct alert_origin *from = &t->from;
+
+	if (founder[0] && configured[0] && strcmp(founder, configured) != 0)
+		snprintf(from->sender, sizeof(from->sender), "%s/%s", founder,
+			 configured);
+	else if (founder[0])
+		snprintf(from->sender, sizeof(from->sender), "%s", founder);
+	else if (name[0] && !configured[0])
+		node_label(from->sender, name, key);
+	else
+		snprintf(from->sender, sizeof(from->sender), "%s", from->node);
+}
+
 void notify_open(struct node *n)
 {
 	const struct alert_settings *s = &n->config->alerts;
@@ -176,6 +199,7 @@ void notify_open(struct node *n)
 	hex_encode(key, secret_key_public(n->key)->b, INSTANCE_KEY_BYTES);
 	snprintf(t->from.node, sizeof(t->from.node), "%s",
 		 n->config->node_name[0] ? n->config->node_name : key);
+	name_sender(t);
 	span_parse(&t->ping_every_ms, s->ping_every);
 	t->ping_ms = clock_mono_ms() + (t->ping_every_ms < FIRST_PING_MS
 						? t->ping_every_ms
@@ -261,6 +285,7 @@ void notify_on_second(struct node *n)
 
 	if (!t)
 		return;
+	name_sender(t);
 	collector_look(t->news);
 	for (size_t i = 0; i < RECEIVER_PING; i++) {
 		if (!is_named(&t->channels[i]))

@@ -10,6 +10,7 @@
 #include "base/span.h"
 #include "governance/hidden/form.h"
 #include "governance/query/index.h"
+#include "node/monitor/concerned.h"
 #include "storage/trustee_seed.h"
 
 #include <stdlib.h>
@@ -406,14 +407,18 @@ static void note_fault(struct node *n, const struct governance_event *event,
 		       uint64_t time_ms)
 {
 	const struct governance *g = ledger_governance(n->ledger);
+	const struct public_key *key =
+		&governance_account(g, event->account)->key;
 	char label[NODE_LABEL_BYTES];
 
 	if (clock_span_ms(time_ms, network_time_ms()) >= MS_DAY)
 		return;
-	n->trustee->barred += event->from == TRUSTEE_EVENT_BARRED;
+	if (event->from == TRUSTEE_EVENT_BARRED) {
+		n->trustee->barred++;
+		concerned_note(n, RULE_TRUSTEE_BARRED, key);
+	}
 	log_warn(NODE, "proposal %u: trustee %s %s", event->proposal,
-		 label_of_key(label, n,
-			      &governance_account(g, event->account)->key),
+		 label_of_key(label, n, key),
 		 event->from == TRUSTEE_EVENT_BARRED
 			 ? "is barred for a false message"
 		 : event->from == TRUSTEE_EVENT_LOST

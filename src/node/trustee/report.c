@@ -8,6 +8,7 @@
 #include "governance/hidden/form.h"
 #include "monitor/readings.h"
 #include "node/api/diagnosis.h"
+#include "node/monitor/concerned.h"
 #include "node/monitor/peer_reports.h"
 
 #include <stdio.h>
@@ -286,6 +287,40 @@ void trustee_measure(struct readings *out, const struct diagnosis *d)
 	readings_set(out, METRIC_TRUSTEE_AWAITED, (double)awaited_ms / 1000);
 	readings_set(out, METRIC_TRUSTEES_BARRED, (double)duties->barred);
 	readings_set(out, METRIC_VOTES_WITHOUT_SPARE, without_spare);
+}
+
+void trustee_find_awaited(struct concerned *out, const struct diagnosis *d)
+{
+	const struct tracked_vote *vote;
+	struct review longest = {0};
+	struct presence presence;
+	struct review r;
+
+	presence_make(&presence, d, AGE_NEVER);
+	DL_FOREACH (d->node->trustee->votes, vote) {
+		if (review_make(&r, &presence, vote) &&
+		    r.awaited_ms > longest.awaited_ms)
+			longest = r;
+	}
+	for (uint32_t i = 0; longest.v && i < longest.v->count; i++)
+		if (is_awaited(longest.v, &longest.v->trustees[i]))
+			concerned_add(out, &longest.v->trustees[i].key);
+}
+
+void trustee_find_unavailable(struct concerned *out, const struct diagnosis *d)
+{
+	const struct tracked_vote *vote;
+	struct presence presence;
+	struct review r;
+
+	presence_make(&presence, d, AGE_NEVER);
+	DL_FOREACH (d->node->trustee->votes, vote) {
+		if (!review_make(&r, &presence, vote) || !has_lost_spare(&r))
+			continue;
+		for (uint32_t i = 0; i < r.v->count; i++)
+			if (r.hindrances[i])
+				concerned_add(out, &r.v->trustees[i].key);
+	}
 }
 
 /* Ascending. */

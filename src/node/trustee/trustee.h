@@ -11,6 +11,7 @@
 
 struct admin_check;
 struct admin_stop;
+struct concerned;
 struct diagnosis;
 struct ledger_update;
 struct node;
@@ -35,6 +36,10 @@ size_t trustee_list_former(const struct node *n, struct public_key *out,
 /* The row `trustees`. Returns false if no hidden vote has trustees at work. */
 bool trustee_health(struct admin_check *out, const struct diagnosis *d);
 void trustee_measure(struct readings *out, const struct diagnosis *d);
+/* List the trustees for which a vote has waited longest, and the unavailable
+ * trustees of the votes that have lost their spare. */
+void trustee_find_awaited(struct concerned *out, const struct diagnosis *d);
+void trustee_find_unavailable(struct concerned *out, const struct diagnosis *d);
 /* Add this node's duties to a verdict on the quorum. Other trustees count only
  * if they were heard within `max_age_ms`. */
 void trustee_check_stop(struct admin_stop *out, const struct diagnosis *d,

@@ -22,6 +22,7 @@ from lib.disk import SmallDisk, remove_sockets
 from lib.evm import COIN
 from lib.faultproxy import FaultProxy
 from lib.network import Failure, Skip, wait_until
+from lib.output import label
 from lib.partition import Cables
 from lib.payments import Payments, blocks_again, stop_blocks
 from lib.preload import preload
@@ -81,6 +82,7 @@ def test_rules_validators_fail(context):
                    [("firing", "critical")])
             says(net, watch, on([a], "QuorumAtRisk"),
                  "firing   QuorumAtRisk (critical), condition met since", "has been offline for",
+                 f"Offline: {label(d)}.",
                  "first step: bcai-gov validators")
             d.start()
         says(net, watch, set())
@@ -193,6 +195,7 @@ def test_rules_byzantine_validator(context):
             with Villain(context, net, bad, "root"):
                 net.propose("henry_dao")
                 fires()
+                assert f"this node computed. Signed by: {label(bad)}." in others[0].log()
             bad.start()
 
         # The validator's removal also raises a detector alert.
@@ -202,6 +205,7 @@ def test_rules_byzantine_validator(context):
         with watch.trouble(on(others, *news), away | on([bad], *news)) as fires:
             contradict(context, net, bad, others)
             fires()
+            assert f"false messages. Signed by: {label(bad)}." in others[0].log()
             bad.start()
 
 

@@ -1,7 +1,11 @@
 """Tests of the notifications and warnings about proposals that change the control of a network."""
 
+import json
 import pathlib
+import re
+import signal
 import subprocess
+import urllib.request
 from collections.abc import Sequence
 
 import pytest
@@ -13,7 +17,7 @@ from lib.context import Context
 from lib.daemon_log import expect_logged
 from lib.mail import MailServer, setup_words
 from lib.network import Network, Node, wait_until
-from lib.output import for_people, short_key
+from lib.output import for_people, label, short_key
 from lib.receivers import Webhook
 
 pytestmark = pytest.mark.idle
@@ -71,12 +75,24 @@ def decide(net: Network, number: int, voters: Sequence[str] = ("ana",)) -> None:
     net.end_vote(number)
 
 
+def control_warning(node: Node) -> str | None:
+    """The text that `status`, `health` and `doctor` share. None of them fails."""
+    text = node.cli("status", expect=0).data.get("control_warning")
+    own = ("--data-dir", node.folder, "--keys", f"{node.folder}/keys")
+    for rows in (node.cli("health", expect=0).data["checks"], node.cli(*own, "doctor", expect=0).data):
+        assert [row for row in rows if row["name"] == "control"] == (
+            [{"name": "control", "ok": True, "warning": True, "text": text}] if text else [])
+    for command in "status", "health":
+        assert re.findall(r"^\W*control +(.*)", for_people(node, command), re.M) == [text] * bool(text)
+    return str(text) if text else None
+
+
 def test_control_takeover(context: Context) -> None:
     """Every operator learns of a takeover during its vote, and again when it passes."""
     hook = Webhook()
     net = found(context, hook, "constitutional.delay_ms=600000", validators=2)
     own, other = net.nodes
-    share = f"validator {short_key(own)} would have weight 1000 of 1100: {TWO_THIRDS}"
+    share = f"validator {label(own)} would have weight 1000 of 1100: {TWO_THIRDS}"
     net.propose("ben")
     number = submit(own, f"validators add {own.node_id} 1000")
     expect_in(share, wait_message(hook, other, "ControlProposed", number, "Voting is planned"))
@@ -90,15 +106,57 @@ def test_control_takeover(context: Context) -> None:
             if row["name"] == "ControlProposed"]
     assert (row["state"], row["label"]) == ("firing", "two-thirds-of-weight")
     expect_in(share, row["text"])
+    assert control_warning(other) == f"{row['text']} To review it, run: bcai-gov proposal show {number}"
+    with urllib.request.urlopen(f"{other.http_url}/api/node.status", timeout=30) as reply:
+        public = json.load(reply)
+    assert "node_id" in public and "control_warning" not in public
 
     decide(net, number)
     expect_in(share, wait_message(hook, other, "ControlPassed", number, "is due at"))
     wait_message(hook, other, "ControlProposed", number, "It has passed.", "resolved")
+    expect_in("It has passed, and is due at", control_warning(other))
     net.move_on(601)
     wait_until("the status shows the execution", 60,
                lambda: "took effect" in for_people(other, "validator", "status"))
+    assert control_warning(other) is None
     assert [each for each, _ in messages(hook, other, "ControlProposed")] == [number, number]
     assert len(messages(hook, other, "ControlPassed")) == 1
+
+
+def test_control_with_early_end(context: Context) -> None:
+    """The texts promise only the timelock, and a vote that is settled immediately causes both
+    notifications."""
+    hook = Webhook()
+    net = found(context, hook, "vote.early_end=1", "parameter.delay_ms=600000", observers=1)
+    node, observer = net.nodes
+    settled = "ends as soon as the outcome is settled; a timelock of 10 min"
+    planned = submit(node, "parameter standard.quorum_bp=1100", kind="parameter")
+    expect_in(f"UTC, and {settled}", wait_message(hook, node, "ControlProposed", planned))
+    slow = submit(node, "council threshold=1 delayed=1 ana")
+    text = f"UTC at the latest, and {settled}"
+    wait_message(hook, node, "ControlProposed", slow, text)
+    expect_in(text, for_people(node, "validator", "status"))
+
+    # The observer applies the submission and the result within one second.
+    wait_message(hook, observer, "ControlProposed", slow, text)
+    observer.signal(signal.SIGSTOP)
+    number = submit(node, f"validators add {'11' * 32} 10")
+    net.wait_state(number, "voting", node)
+    for name in "ana", "ben", "cho":
+        node.cli("vote", str(number), "for", "--as", name, expect=0)
+    net.wait_state(number, "queued", node)
+    observer.signal(signal.SIGCONT)
+    for each in net.nodes:
+        wait_message(hook, each, "ControlPassed", number, "is due at")
+        assert number in dict(messages(hook, each, "ControlProposed"))
+
+
+def test_control_texts_of_protocol_12(context: Context) -> None:
+    hook = Webhook()
+    node = found(context, hook, "protocol=12", validators=2).nodes[0]
+    number = submit(node, f"validators add {node.node_id} 1000")
+    assert re.search(rf"validator {short_key(node)} would .* open until [-0-9: ]+ UTC\. To review it",
+                     wait_message(hook, node, "ControlProposed", number, "Voting is open"))
 
 
 def test_control_after_outage(context: Context) -> None:
@@ -151,6 +209,9 @@ def test_control_flood(context: Context) -> None:
     wait_until("the supported proposal is listed first", 60, lambda: [
         row["proposal"] for row in node.rpc("validator.list")["control_proposals"]
     ] == [takeover, decoys[-1], *decoys[:-1]])
+    warning = control_warning(node)
+    expect_in(f"Proposal {takeover} changes the validators", warning)
+    expect_in(f"Further proposals that change the control: {len(decoys)}; see", warning)
     net.move_on(HOUR_S)
     wait_message(hook, node, "ControlProposed", decoys[-1])
 

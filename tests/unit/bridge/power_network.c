@@ -112,6 +112,13 @@ static enum err rejection(void *context, const struct payload *p)
 	return find(context, p) ? find(context, p)->result : ERR_OK;
 }
 
+static void dispute(void *context, const struct public_key *validator)
+{
+	const struct test_node *n = context;
+
+	assert_false(public_key_equal(validator, &n->key));
+}
+
 static void label(void *context, char out[NODE_LABEL_BYTES],
 		  const struct public_key *key)
 {
@@ -286,6 +293,7 @@ void network_restart(unsigned node, bool has_chain)
 		.rejection = rejection,
 		.send = send_message,
 		.relay = relay,
+		.dispute = dispute,
 		.label = label,
 	};
 

@@ -109,10 +109,37 @@ static void no_vote_is_due_from_a_validator_that_syncs(void **state)
 	scene_free(s);
 }
 
+static void an_alert_names_four_nodes_until_it_is_resolved(void **state)
+{
+	static const enum rule_id RULES[] = {RULE_TRUSTEE_BARRED,
+					     RULE_POWER_DISPUTED};
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+
+	(void)state;
+	for (size_t r = 0; r < 2; r++) {
+		char text[RULE_SENTENCE_BYTES] = "";
+
+		for (uint8_t i = 0; i < 12; i++)
+			concerned_note(s->node, RULES[r],
+				       &(struct public_key){{i / 2}});
+		concerned_append(text, s->node, RULES[r]);
+		assert_non_null(strstr(text,
+				       ": 000000…0000, 010000…0000, "
+				       "020000…0000, 030000…0000 and 2 more."));
+		concerned_forget(s->node, RULES[r]);
+		text[0] = '\0';
+		concerned_append(text, s->node, RULES[r]);
+		assert_string_equal(text, "");
+	}
+	scene_free(s);
+}
+
 TEST_SUITE(test_monitor)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(leaders_that_fail_together_are_not_blamed),
+		cmocka_unit_test(
+			an_alert_names_four_nodes_until_it_is_resolved),
 		cmocka_unit_test(no_vote_is_due_from_a_validator_that_syncs),
 		cmocka_unit_test(
 			an_absent_validator_stays_absent_in_the_next_epoch),

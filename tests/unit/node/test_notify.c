@@ -265,7 +265,7 @@ static void a_title_is_sent_as_plain_text(void **state)
 		{"[a](http://b.c) *d*", "“［a］（http：／／b．c） ＊d＊”"},
 		{"a\r\nb\033\xe2\x80\xae” $(c)", "“a  b  ＂ ＄（c）”"},
 	};
-	const struct alert_origin from = {"here", "net"};
+	const struct alert_origin from = {"here", "net", "here"};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
@@ -286,7 +286,7 @@ static void a_title_is_sent_as_plain_text(void **state)
 static void request_for(struct alert_request *r, const char *format,
 			const char *url, const char *summary)
 {
-	const struct alert_origin from = {"n\r\n", "net"};
+	const struct alert_origin from = {"0123456789ab", "net", "n\r\n"};
 	json_t *notice = alert_message_new("A", "critical", summary, NOW);
 	json_t *message = alert_message_body(notice, &from);
 
