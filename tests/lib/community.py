@@ -124,6 +124,8 @@ class Community(Founders):
         self.later(int(proposal["voting_start_ms"]) / 1000 - self.now())
         self.wait_state(number, "voting")
         node.cli("vote", str(number), "for", "--as", self.voter, expect=0)
+        # The ballot may have ended the vote.
+        proposal = node.rpc("proposal.get", proposal=number)
         self.later(int(proposal["voting_end_ms"]) / 1000 - self.now() + 1)
         self.wait_state(number, "queued")
         self.later(2 * DAY_S + 1)  # the timelock of the preset
@@ -196,16 +198,17 @@ class Community(Founders):
             setattr(self.chain, name, row(output, name))
             self.values[name.upper()] = row(output, name)
 
-    def deploy(self, *more):
-        """Returns the output of the real run."""
+    def deploy(self, *more, without=None):
+        """Returns the output of the real run. `without` is the last option of the page's command."""
         deployer = self.operators[0]
         with self.guide.section("3. Deploy the contracts") as step:
             if "DEPLOYER" in self.values:
                 step.skip("key new")
             else:
                 self.values["DEPLOYER"] = self.fund(step.run(deployer, "key new"))
-            step.run(deployer, "chain deploy", *more)
-            output = step.run(deployer, "chain deploy", *more, without="--dry-run")
+            step.run(deployer, "chain deploy", *more, without=without)
+            output = step.run(deployer, "chain deploy", *more,
+                              without=f"{without} --dry-run" if without else "--dry-run")
         self.take_contracts(output)
         return output
 

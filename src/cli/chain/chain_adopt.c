@@ -33,6 +33,7 @@ struct adoption {
 	struct deployment found;
 	struct gateway_state state;
 	struct limits limits;
+	struct deposit_rules rules;
 	struct evm_address deployer; /* zeros: unknown */
 	uint64_t deployer_nonce;
 	bool is_restarted;
@@ -294,7 +295,11 @@ static enum err adopt(struct adoption *a)
 		e = read_policy(a);
 	if (!e && onboarding_begins_deposits(&a->node, &a->spec) &&
 	    !was_handed_over(a)) {
-		e = deposit_rules_check(a->cli, true, &a->text);
+		deposit_rules_read(&a->rules, a->cli, true);
+		e = deposit_rules_check(&a->rules,
+					"have a closed vault deployed with "
+					"--second-chain",
+					&a->text);
 		if (!e)
 			e = check_new_token(a);
 	}
@@ -366,6 +371,7 @@ static int cmd_CHAIN_ADOPT(struct cli *cli)
 			a->is_restarted = own_node_restart(cli, a->warnings);
 		code = e ? cli_fail_code(cli, e, a->text.text)
 			 : cli_emit(cli, adopted_value(a), show);
+		deposit_rules_print_remedy(&a->rules);
 	}
 	chain_client_close(&a->node.client);
 	json_decref(a->warnings);

@@ -39,7 +39,9 @@ struct deploy {
 	struct deploy_spec spec;
 	struct deploy_plan plan;
 	struct deployment made;
-	bool is_own; /* a validator deploys with its own keys */
+	struct deposit_rules rules;
+	bool closes_vault; /* because of the quorum, not of an option */
+	bool is_own;	   /* a validator deploys with its own keys */
 	bool is_restarted;
 	bool lacks_coins;
 	bool is_module; /* the Safe has enabled the treasury */
@@ -160,12 +162,32 @@ static enum err take_binding(struct deploy *d)
 	return ERR_OK;
 }
 
+static bool options_imply_deposits(const struct deploy *d)
+{
+	return cli_option(d->cli, "token") ||
+	       cli_option(d->cli, "token-holder") ||
+	       d->limits.list[ASSET_STAKE].given;
+}
+
 static enum err check_voting_rules(struct deploy *d)
 {
-	return onboarding_begins_deposits(&d->node, &d->spec)
-		       ? deposit_rules_check(d->cli, may_be_unprotected(d),
-					     &d->text)
-		       : ERR_OK;
+	if (!onboarding_begins_deposits(&d->node, &d->spec))
+		return ERR_OK;
+	deposit_rules_read(&d->rules, d->cli, may_be_unprotected(d));
+	if (options_imply_deposits(d) ||
+	    !deposit_rules_need_majority(&d->rules))
+		return deposit_rules_check(&d->rules,
+					   "add --second-chain for a closed "
+					   "vault and a treasury",
+					   &d->text);
+	d->closes_vault = true;
+	d->spec.is_second = true;
+	cli_note(
+		d->cli,
+		"the vault will be closed permanently: decisions need a "
+		"majority of all stake, so depositors who never vote could end "
+		"them");
+	return ERR_OK;
 }
 
 static enum err check_safeguards(struct deploy *d)
@@ -425,6 +447,16 @@ static enum err confirm_main_chain(struct deploy *d)
 		       d->made.chain);
 }
 
+static enum err confirm_closed_vault(struct deploy *d)
+{
+	if (cli_confirm(d->cli, "Deploy a treasury with a closed vault?"))
+		return ERR_OK;
+	return deposit_rules_check(&d->rules,
+				   "nothing was deployed: confirm the closed "
+				   "vault with --yes",
+				   &d->text);
+}
+
 static enum err deploy(struct deploy *d)
 {
 	struct cli *cli = d->cli;
@@ -462,6 +494,8 @@ static enum err deploy(struct deploy *d)
 	if (d->node.anchor_only && !d->node.has_main_chain &&
 	    evm_address_is_zero(&d->made.contracts.gateway))
 		e = confirm_main_chain(d);
+	else if (d->closes_vault)
+		e = confirm_closed_vault(d);
 	if (!e)
 		e = deploy_contracts(&d->made, d->node.client, &d->spec,
 				     &d->text);
@@ -607,6 +641,7 @@ static int cmd_CHAIN_DEPLOY(struct cli *cli)
 				own_node_restart(cli, d->plan.warnings);
 		code = e ? cli_fail_code(cli, e, d->text.text)
 			 : cli_emit(cli, deployed_value(d), show);
+		deposit_rules_print_remedy(&d->rules);
 	}
 	chain_client_close(&d->node.client);
 	evm_key_free(&d->payer);
@@ -681,9 +716,10 @@ const struct cli_command COMMAND_CHAIN_DEPLOY = {
 		"to the configuration file. Except on a local test chain (IDs "
 		"1337, 31337 and 31338), the command requires guards, a "
 		"recovery set and a limit for stake, unless it has "
-		"--anchor-only or --no-safeguards. If it "
-		"is interrupted, run it again: it reuses the contracts that "
-		"the "
+		"--anchor-only or --no-safeguards. If decisions need a "
+		"majority of all stake, the vault is closed permanently, which "
+		"requires a confirmation. If the command is interrupted, run "
+		"it again: it reuses the contracts that the "
 		"payer has already deployed. --dry-run makes the same checks, "
 		"including a simulated deposit of the token, and estimates the "
 		"cost. Except on a local test chain, it exits with 6 if a "
