@@ -1,11 +1,12 @@
 #include "cli/chain/own_node.h"
 
+#include "cli/core/network_rules.h"
 #include "cli/server/host.h"
 #include "cli/server/site.h"
+#include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
-#include "cli/signing/submission.h"
+#include "cli/validator/node_account.h"
 #include "crypto/chain_keystore.h"
-#include "governance/members/wallets.h"
 
 #include <unistd.h>
 
@@ -15,9 +16,9 @@
 struct own_node {
 	struct cli *cli;
 	const char *refusal; /* if the node may not take these steps */
-	bool must_be_alone;
+	bool must_be_alone, may_be_candidate;
 	struct key_info node, chain, payer;
-	bool is_linked, is_alone;
+	bool is_linked, is_alone, lacks_account;
 	uint64_t weight;
 	struct err_text text;
 };
@@ -79,11 +80,37 @@ static const json_t *own_row(struct own_node *n, const json_t *validators)
 	return NULL;
 }
 
+/* No contract depends on a candidate's address, so a missing key is replaced.
+ */
+static enum err take_candidate_keys(struct own_node *n)
+{
+	json_auto_t *status = rules_lookup(n->cli, "node.status", NULL);
+	json_auto_t *account = rules_lookup(
+		n->cli, "voter.get", id_params_account(&n->node.public_key));
+	struct evm_address linked;
+	struct public_key key;
+
+	if (!json_get_key(json_object_get(status, "node_id"), &key) ||
+	    !public_key_equal(&key, &n->node.public_key))
+		return err_set(&n->text, ERR_USAGE, "%s", n->refusal);
+
+	const enum err e = find_or_create(n, CHAIN_KEY_NAME, &n->chain);
+
+	n->lacks_account = !account;
+	n->is_linked =
+		evm_address_parse(&linked,
+				  json_get_text(account, "eth_address")) &&
+		evm_address_equal(&linked, &n->chain.address);
+	return e ? e : find_or_create(n, PAYER_KEY, &n->payer);
+}
+
 static enum err take_keys(struct own_node *n, const json_t *validators)
 {
 	const json_t *row = own_row(n, validators);
 	enum err e;
 
+	if (!row && n->may_be_candidate)
+		return take_candidate_keys(n);
 	n->is_alone = json_array_size(validators) == 1;
 	if (!row || (n->must_be_alone && !n->is_alone))
 		return err_set(&n->text, ERR_USAGE, "%s", n->refusal);
@@ -96,30 +123,10 @@ static enum err take_keys(struct own_node *n, const json_t *validators)
 
 static int link_chain_key(struct own_node *n)
 {
-	struct payload payload = {.kind = PAYLOAD_LINK};
-	struct evm_key *key = NULL;
-	struct hash genesis;
-	struct hash digest;
-	json_t *result = NULL;
-	uint64_t now_ms = 0;
-	int failed = cli_network(n->cli, &genesis, &now_ms);
+	const int failed = node_account_link(n->cli, &n->node.public_key,
+					     &n->chain.address);
 
-	if (!failed)
-		failed = cli_open_evm_key(n->cli, CHAIN_KEY_NAME, &key);
-	if (failed)
-		return failed;
-	wallet_link_digest(&digest, &genesis, &n->node.public_key, false);
-	payload.link.address = n->chain.address;
-	evm_sign(&payload.link.signature, key, &digest);
-	evm_key_free(&key);
-	n->cli->signer = NODE_KEY;
-	n->cli->finalized = true;
-	failed = cli_transact(n->cli, &payload, &result);
 	n->is_linked = !failed;
-	if (!failed)
-		submission_add_effect("it only linked the address of this "
-				      "validator's chain key");
-	json_decref(result);
 	return failed;
 }
 
@@ -136,21 +143,24 @@ static int create_keys(struct own_node *n)
 	json_decref(result);
 	if (e)
 		return cli_fail_code(n->cli, e, n->text.text);
-	return n->cli->dry_run || n->is_linked ? CLI_EXIT_OK
-					       : link_chain_key(n);
+	if (n->cli->dry_run || n->is_linked || n->lacks_account)
+		return CLI_EXIT_OK;
+	return link_chain_key(n);
 }
 
 int own_node_create_keys(struct cli *cli, struct own_keys *out)
 {
 	struct own_node n = {
 		.cli = cli,
-		.refusal = "the data directory does not belong to a current "
-			   "validator; a candidate runs \"key new chain "
-			   "--evm\" and \"key new payer --evm\" instead",
+		.may_be_candidate = true,
+		.refusal = "the data directory does not have the key of the "
+			   "running node; run this command on that node, with "
+			   "its --data-dir",
 	};
 	const int failed = create_keys(&n);
 
-	*out = (struct own_keys){n.chain.address, n.payer.address, n.is_linked};
+	*out = (struct own_keys){n.chain.address, n.payer.address, n.is_linked,
+				 n.lacks_account};
 	return failed;
 }
 

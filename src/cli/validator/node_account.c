@@ -5,6 +5,9 @@
 #include "cli/core/options.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
+#include "cli/signing/submission.h"
+#include "crypto/chain_keystore.h"
+#include "governance/members/wallets.h"
 #include "governance/validators/sponsor.h"
 #include "base/files.h"
 
@@ -154,6 +157,55 @@ int node_account_ensure(struct cli *cli, bool *exists,
 		cli_note(cli, "warning: the node's own transactions were not "
 			      "checked, because they need that account");
 	return CLI_EXIT_OK;
+}
+
+int node_account_link(struct cli *cli, const struct public_key *node,
+		      const struct evm_address *address)
+{
+	const bool finalized = cli->finalized;
+	struct payload payload = {.kind = PAYLOAD_LINK};
+	struct evm_key *key = NULL;
+	struct hash genesis, digest;
+	json_t *result = NULL;
+	uint64_t now_ms = 0;
+	int failed = cli_network(cli, &genesis, &now_ms);
+
+	if (!failed)
+		failed = node_account_sign_as_node(cli);
+	if (!failed)
+		failed = cli_open_evm_key(cli, CHAIN_KEY_NAME, &key);
+	if (failed)
+		return failed;
+	wallet_link_digest(&digest, &genesis, node, false);
+	payload.link.address = *address;
+	evm_sign(&payload.link.signature, key, &digest);
+	evm_key_free(&key);
+	cli->finalized = true;
+	failed = cli_transact(cli, &payload, &result);
+	cli->finalized = finalized;
+	if (!failed)
+		submission_add_effect("it only linked the address of this "
+				      "node's chain key");
+	json_decref(result);
+	return failed;
+}
+
+int node_account_ensure_link(struct cli *cli, const struct public_key *node)
+{
+	json_auto_t *status = rules_lookup(cli, "node.status", NULL);
+	json_auto_t *chains = rules_lookup(cli, "chain.status", NULL);
+	json_auto_t *account =
+		rules_lookup(cli, "voter.get", id_params_account(node));
+	struct err_text unused;
+	struct key_info chain;
+
+	if (cli->dry_run || json_array_size(chains) == 0 || !account ||
+	    json_get_text(account, "eth_address")[0] ||
+	    strcmp(json_get_text(status, "role"), "validator") == 0 ||
+	    keystore_info_evm(&chain, cli->keys, CHAIN_KEY_NAME, &unused) ||
+	    chain.token[0])
+		return CLI_EXIT_OK;
+	return node_account_link(cli, node, &chain.address);
 }
 
 /* Only validators can sponsor here, so the node key signs by default. */

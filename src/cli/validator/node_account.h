@@ -15,4 +15,13 @@ int node_account_ensure(struct cli *cli, bool *exists,
 /* Sign further transactions with the node key instead of a user's key. */
 int node_account_sign_as_node(struct cli *cli);
 
+/* Link `address`, that of the chain key in the data directory, to the account
+ * of `node`, and wait until that is finalised. Returns an exit code. */
+int node_account_link(struct cli *cli, const struct public_key *node,
+		      const struct evm_address *address);
+/* The same, if the node is a candidate without an address, and cli->keys has a
+ * file with the chain key. On a network with an EVM chain, a candidate can
+ * declare itself only with an address. */
+int node_account_ensure_link(struct cli *cli, const struct public_key *node);
+
 #endif

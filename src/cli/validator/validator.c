@@ -134,6 +134,8 @@ static int cmd_VALIDATOR_DECLARE(struct cli *cli)
 		return failed;
 	failed = node_account_sign_as_node(cli);
 	if (!failed)
+		failed = node_account_ensure_link(cli, &key);
+	if (!failed)
 		failed = declaration_fill(cli, &p.declare);
 	return failed ? failed : cli_transact_show(cli, &p);
 }
@@ -333,6 +335,8 @@ static int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
 	if (failed || !has_account)
 		return failed;
 	failed = node_account_sign_as_node(cli);
+	if (!failed)
+		failed = node_account_ensure_link(cli, &x.fresh);
 	if (!failed)
 		failed = declare_first(cli);
 	if (!failed)

@@ -205,9 +205,8 @@ static void note_failure(struct item *item, enum err e, const char *detail,
 			 const char *hint)
 {
 	if (item->subject.kind == PAYLOAD_DECLARE && e == ERR_NOT_LINKED)
-		hint = "run `key new chain --evm`, `key new payer --evm` and "
-		       "`chain adopt`, then restart; see "
-		       "doc/operations/validators.md";
+		hint = "run `chain prepare` and `chain adopt`, then restart; "
+		       "see doc/operations/validators.md";
 	item->failures++;
 	snprintf(item->cause, sizeof(item->cause), "%s; %s",
 		 detail && detail[0] ? detail : error_info(e)->sentence,

@@ -128,7 +128,7 @@ def test_rotations_wait_for_a_missing_chain_key(context):
     and following that advice gives it its seat."""
     net = network(context, validators=1, observers=1)
     first, new = net.nodes
-    remedy = "key new chain --evm"
+    remedy = "chain prepare"
 
     def refusals():
         return [row for row in net.cli("--data-dir", new.folder, "doctor").data
@@ -143,8 +143,7 @@ def test_rotations_wait_for_a_missing_chain_key(context):
         expect_in(remedy, text)
     wait_until("the log has the remedy", 30, lambda: remedy in new.log())
     expect_in("link its chain key", for_people(first, "validator", "status"))
-    for name in "chain", "payer":
-        net.cli("--keys", os.path.join(new.folder, "keys"), "key", "new", name, "--evm", expect=0)
+    net.cli("--data-dir", new.folder, *remedy.split(), expect=0)
     new.stop()
     new.start()
     wait_epoch(net, 1)
