@@ -67,7 +67,8 @@ def two_machines():
 @pytest.mark.idle
 def test_guest_joins_votes_and_validates(context):
     """With only the printed line, whose first peer is dead, a guest is in sync within a minute.
-    It then votes, becomes a validator and follows a reset. Only the peer ports are open."""
+    It then votes, becomes a validator and follows a reset. The host's validators continue
+    without the guest. Only the peer ports are open."""
     context.codes.add(-signal.SIGKILL)
     page = (context.source / "doc/guide/test-network.md").read_text("utf-8")
     sections = dict(re.findall(r"^## (.*?)\n(.*?)(?=^## |\Z)", page, re.S | re.M))
@@ -109,8 +110,12 @@ def test_guest_joins_votes_and_validates(context):
             wait_until("the guest signs", 60, lambda: re.search(r"signing +yes", guest.run("bcai-gov status")[0]))
             print(f"the guest was a validator after {time.monotonic() - began:.1f} s")
 
-            # With one of five validators dead, every further block needs the guest's signature.
-            assert guest.run('bcai-gov proposal submit --as me --title "Signed by five" --yes')[1] == 0
+            # One of the host's validators is dead, so a guest with their weight would be needed.
+            assert guest.run("bcai-gov stop")[1] == 0
+            output, code = host.run("bcai-gov --data-dir testnet/node1 --keys testnet/keys proposal submit "
+                                    '--as alice_whale --title "Without the guest" --yes')
+            assert code == 0, output
+            assert guest.run("bcai-govd 2> node.log & bcai-gov wait synced")[1] == 0
             assert first_line in host.run("bcai-gov testnet status")[0]
             output, code = guest.run(f"{first_line} --data-dir later")
             assert code == 0 and "start from the state snapshot" in output, output
