@@ -38,7 +38,8 @@ static enum err take_states(struct rpc_call *call, uint32_t *states)
 	*states = proposal_filter_states(name);
 	return *states ? ERR_OK
 		       : unknown_name_error(&call->text, ERR_RPC_PARAMS,
-					    "state", name, proposal_state_name);
+					    "state", name,
+					    proposal_filter_name);
 }
 
 static enum err take_types(struct rpc_call *call, uint32_t *types)

@@ -41,7 +41,7 @@ uint32_t proposal_filter_states(const char *name)
 	return 0;
 }
 
-static const char *filter_name(uint32_t i)
+const char *proposal_filter_name(uint32_t i)
 {
 	return i < GROUP_COUNT ? GROUPS[i].name
 			       : proposal_state_name(i - GROUP_COUNT);
@@ -87,7 +87,7 @@ static const struct rpc_enum ENUMS[] = {
 	{"parameter_class", class_name, NULL},
 	{"payload_finding", payload_finding_name, NULL},
 	{"privacy", privacy_name, NULL},
-	{"proposal_filter", filter_name, NULL},
+	{"proposal_filter", proposal_filter_name, NULL},
 	{"proposal_order", proposal_order_name, NULL},
 	{"proposal_state", proposal_state_name, NULL},
 	{"proposal_type", proposal_type_name, NULL},

@@ -29,5 +29,7 @@ const char *rpc_enum_value(const struct rpc_enum *e, size_t index);
 /* The states that a proposal_filter selects, one bit each; 0 if it is unknown.
  */
 uint32_t proposal_filter_states(const char *name);
+/* The value of a proposal_filter with this index, or NULL. */
+const char *proposal_filter_name(uint32_t i);
 
 #endif

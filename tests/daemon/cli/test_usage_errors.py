@@ -111,7 +111,7 @@ def test_usage_mistakes(context):
     number = str(net.propose("henry_dao"))
     for words, code, message in (
             (("proposal", "list", "--state", "foo"), 3,
-             'unknown state "foo"; valid values: draft, '),
+             'unknown state "foo"; valid values: open, accepted, decided, draft, '),
             (("wait", "proposal", number, "done"), 3,
              'unknown state "done"; valid values: draft, '),
             (("watch", "ballots"), 3,
