@@ -105,7 +105,8 @@ static void show_open(const json_t *s)
 		printf("%s#%" PRIu64, i ? ", " : "",
 		       json_get_number(row, "proposal"));
 		if (end > now)
-			printf(" (closes in %s)", show_duration(end - now));
+			printf(" (closes in %s%s)", show_duration(end - now),
+			       tally_end_suffix(row));
 		else
 			printf(" (overdue, not closed yet)");
 	}
