@@ -4,7 +4,6 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "base/protocol.h"
 #include "base/span.h"
 #include "governance/proposals/early_end.h"
 #include "node/commit/commit.h"
@@ -351,19 +350,6 @@ static const char *deadline_text(char out[PART_BYTES],
 				  p->ended_ms);
 }
 
-/* The texts of networks on earlier protocol versions stay unchanged. */
-static const char *label_of(char out[NODE_LABEL_BYTES], const struct node *n,
-			    const struct public_key *key)
-{
-	const uint32_t protocol = governance_protocol(
-		governance_of(n), ledger_last_block(n->ledger)->height);
-
-	return node_label(
-		out,
-		protocol >= PROTOCOL_EARLY_END ? concerned_name(n, key) : "",
-		key);
-}
-
 const char *control_proposal_text(char out[RULE_SENTENCE_BYTES],
 				  const struct node *n,
 				  const struct control_proposal *x)
@@ -377,7 +363,9 @@ const char *control_proposal_text(char out[RULE_SENTENCE_BYTES],
 	char share[CONCENTRATION_TEXT_BYTES] = "";
 
 	if (concentration_level(c) != CONCENTRATION_NONE)
-		concentration_text(share, c, label_of(label, n, &c->key));
+		concentration_text(
+			share, c,
+			node_label(label, concerned_name(n, &c->key), &c->key));
 
 	const int size = snprintf(
 		out, RULE_SENTENCE_BYTES, "Proposal %" PRIu32 " %s %s%s%s. %s.",

@@ -17,7 +17,7 @@ from lib.context import Context
 from lib.daemon_log import expect_logged
 from lib.mail import MailServer, setup_words
 from lib.network import Network, Node, wait_until
-from lib.output import for_people, label, short_key
+from lib.output import for_people, label
 from lib.receivers import Webhook
 
 pytestmark = pytest.mark.idle
@@ -151,11 +151,11 @@ def test_control_with_early_end(context: Context) -> None:
         assert number in dict(messages(hook, each, "ControlProposed"))
 
 
-def test_control_texts_of_protocol_12(context: Context) -> None:
+def test_control_text_without_an_early_end(context: Context) -> None:
     hook = Webhook()
     node = found(context, hook, "protocol=12", validators=2).nodes[0]
     number = submit(node, f"validators add {node.node_id} 1000")
-    assert re.search(rf"validator {short_key(node)} would .* open until [-0-9: ]+ UTC\. To review it",
+    assert re.search(r"open until [-0-9: ]+ UTC\. To review it",
                      wait_message(hook, node, "ControlProposed", number, "Voting is open"))
 
 
