@@ -693,6 +693,10 @@ enum err rpc_PARAMS_LIST_handler(struct rpc_call *call)
 		json_t *row;
 
 		governance_param_info_in(&info, i, protocol);
+		/* An optional rule appears with its protocol version. */
+		if (info.since > protocol &&
+		    info.since > PROTOCOL_VERSION_ADVISED)
+			continue;
 		power_adapt_step(&info, g, i);
 		row = param_value(&info, p->value[i]);
 		put_change(row, &settings->change[i], next_epoch_ms);
