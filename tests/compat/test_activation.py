@@ -124,15 +124,14 @@ def schedule_upgrade(net: RecordedNetwork, business: Business) -> None:
     net.wait_state(number, "executed", seconds=120)
 
 
-def make_blocks(net: RecordedNetwork, business: Business, number: int) -> None:
-    """Approach the height of the upgrade, which an idle network would need minutes to reach."""
-    if business.has_stake:
-        run(net, "stake", "transfer", "bob_dev", "1", "--as", "alice_whale")
-    else:
-        # A ballot can be changed only 16 times. But while block time has stopped, versions 10
-        # and 11 make 250 blocks before its checkpoint.
-        net.vote([str(number), "for"], business.members[:1])
-        wait_proven(net.nodes[0])
+def activate(net: RecordedNetwork, business: Business, version: int) -> None:
+    """Reach the height of the upgrade, for which an idle network would need minutes. Amending a
+    draft is a transaction that every kind of network accepts any number of times."""
+    if version_in_force(net) >= version:
+        return
+    draft = submit(net, business, "--draft")
+    while version_in_force(net) < version:
+        run(net, "proposal", "amend", str(draft), "--as", business.members[0], "--title", "Next")
 
 
 def vote_across_activation(net: RecordedNetwork, business: Business, version: int,
@@ -145,8 +144,7 @@ def vote_across_activation(net: RecordedNetwork, business: Business, version: in
         assert version_in_force(net) == recorded
         net.vote([str(number), "for"], early)
         time_limit.limit = min(time_limit.limit, time_limit.now())
-        while version_in_force(net) < version:
-            make_blocks(net, business, number)
+        activate(net, business, version)
         net.vote([str(number), "for"], [late])
     return number
 
@@ -252,8 +250,7 @@ def test_network_of_protocol_12_enables_the_early_end(context: Context) -> None:
             return int(node.rpc("proposal.get", proposal=number)["voting_end_ms"]) < planned
 
     schedule_upgrade(net, business)
-    while version_in_force(net) < 13:
-        make_blocks(net, business, 0)
+    activate(net, business, 13)
 
     step = Page("../../UPGRADING.md", {"KEY": business.members[0]}).section(
         "5. Update the rules and the contracts")

@@ -29,7 +29,6 @@ class Business(NamedTuple):
     # The privacy of a new vote.
     privacy: str = "public"
     has_token: bool = False
-    has_stake: bool = False
 
 
 def voters(network: RecordedNetwork, proposal: int) -> list[int]:
@@ -104,7 +103,7 @@ HOLDERS = "henry_dao", "alice_whale", "bob_dev", "diana_validator"
 BOARD = "ana", "ben", "cho"
 # By the name of the network's directory in its record. The main network has none.
 BUSINESS = {
-    "": Business(HOLDERS, changing=("validators-history",), has_stake=True),
+    "": Business(HOLDERS, changing=("validators-history",)),
     "association": Business(BOARD, count_hidden_vote, privacy="secret"),
     "token": Business(("alice", "phone", "carol"), count_hidden_vote, privacy="sealed",
                       has_token=True),
