@@ -239,7 +239,10 @@ libcli_a_SOURCES = \
 	src/cli/setup/data_dir.c src/cli/setup/data_dir.h \
 	src/cli/setup/doctor.c src/cli/setup/doctor.h \
 	src/cli/setup/founders.c src/cli/setup/founders.h \
+	src/cli/setup/founding_defaults.c src/cli/setup/founding_defaults.h \
 	src/cli/setup/genesis.c \
+	src/cli/setup/genesis_review.c src/cli/setup/genesis_review.h \
+	src/cli/setup/review_accounts.c src/cli/setup/review_accounts.h \
 	src/cli/setup/genesis_council.c src/cli/setup/genesis_council.h \
 	src/cli/setup/init.c \
 	src/cli/setup/fingerprint.c src/cli/setup/fingerprint.h \

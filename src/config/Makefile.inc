@@ -6,6 +6,7 @@ libconfig_a_SOURCES = \
 	src/config/config_chain.c src/config/config_chain.h \
 	src/config/config_file.c src/config/config_file.h \
 	src/config/config_outline.c src/config/config_outline.h \
+	src/config/config_owner.c src/config/config_owner.h \
 	src/config/config_peers.c src/config/config_peers.h \
 	src/config/listen_check.c src/config/listen_check.h \
 	src/config/path_check.c src/config/path_check.h \

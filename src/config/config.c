@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "chain/rpc.h"
 #include "config/config_outline.h"
+#include "config/config_owner.h"
 #include "config/config_peers.h"
 #include "net/address.h"
 #include "net/net.h"
@@ -48,6 +49,7 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(sentries, LIST, "", 0, 0, "")                                        \
 	X(sentry_for, LIST, "", 0, 0, "")                                      \
 	X(role, TEXT, "auto", 0, 0, "auto observer")                           \
+	X(owner, TEXT, "", 0, 0, "")                                           \
 	X(strangers, TEXT, "allow", 0, 0, "allow refuse")                      \
 	X(grant_sites, TEXT, "", 0, 0, "")                                     \
 	X(clock_jumps, TEXT, "auto", 0, 0, "warn auto wait")                   \
@@ -1167,6 +1169,8 @@ enum err config_check(const struct config_set *set, struct err_text *text)
 	e = check_address("listen", c->listen, 0, text);
 	if (e == ERR_OK && c->advertise[0])
 		e = check_address("advertise", c->advertise, 1, text);
+	if (e == ERR_OK)
+		e = config_check_owner(c, text);
 	return e ? e : config_check_peers(c, NULL, text);
 }
 

@@ -29,6 +29,7 @@ struct config {
 	struct config_list bootstrap, sentries; /* PUBKEY@host:port */
 	struct config_list sentry_for;		/* PUBKEY */
 	char *role;				/* auto, observer */
+	char *owner;				/* PUBKEY; empty = none */
 	char *strangers;			/* allow, refuse */
 	char *grant_sites;
 	char *clock_jumps;	/* warn, auto, wait */

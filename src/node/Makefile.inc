@@ -49,6 +49,7 @@ libnode_a_SOURCES = \
 	src/node/driver/timing.c src/node/driver/timing.h \
 	src/node/driver/writeahead.c src/node/driver/writeahead.h \
 	src/node/epoch/candidate.c src/node/epoch/candidate.h \
+	src/node/epoch/owner.c src/node/epoch/owner.h \
 	src/node/epoch/link_graph.c src/node/epoch/link_graph.h \
 	src/node/epoch/seating.c src/node/epoch/seating.h \
 	src/node/epoch/epoch.c src/node/epoch/epoch.h \

@@ -81,6 +81,7 @@ struct node {
 	struct later_epoch *later;
 	struct transition_state transition;
 	struct seating seating;
+	struct lasting owner_log; /* of a conflict with the setting `owner` */
 	struct link_reports *links;
 	struct link_health link_health;
 	uint32_t me;	  /* index, or CONSENSUS_OBSERVER */

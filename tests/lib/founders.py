@@ -56,15 +56,18 @@ class Founders(Nodes):
     def make_key(self, i):
         return self.at(i, "key", "new", "node", expect=0).data["public_key"]
 
-    def write_entries(self, *words):
+    def write_entries(self, *words, accounts=()):
         """Create a key and a signed entry for each founder, and concatenate the
-        entries."""
+        entries. `accounts` has the first founders' values of --account."""
         with open(self.entries, "w") as file:
             for i, address in enumerate(self.addresses):
                 self.make_key(i)
-                file.write(self.at(
-                    i, "genesis", "entry", "--chain-id", "coop", "--name",
-                    f"founder{i}", "--address", address, *words, expect=0).out)
+                account = ["--account", accounts[i]] if i < len(accounts) else []
+                file.write(self.entry(i, address, *words, *account).out)
+
+    def entry(self, i, address, *words, expect=0):
+        return self.at(i, "genesis", "entry", "--chain-id", "coop", "--name", f"founder{i}",
+                       "--address", address, *words, expect=expect)
 
     def make_genesis(self, path, params=()):
         words = [word for param in params for word in ("--param", param)]
@@ -72,11 +75,11 @@ class Founders(Nodes):
             else ["--accounts", self.accounts, *words]
         return self.cli("genesis", "make", self.entries, "--file", path, *words, expect=0).data
 
-    def init(self, i, genesis, short_hash, expect=0):
+    def init(self, i, genesis, short_hash, *words, expect=0):
         """Run `init` with the genesis and entries that a founder received, and
         the hash that it was given separately."""
         return self.at(i, "init", "--genesis", genesis, "--entries",
-                       self.entries, "--genesis-hash", short_hash,
+                       self.entries, "--genesis-hash", short_hash, *words,
                        expect=expect)
 
     def found(self, params=()):

@@ -293,6 +293,11 @@ static const struct doc_setting PEERS[] = {
 	 "synchronisation, and elsewhere if the jump exceeds 7 days and the "
 	 "validator alone has a quorum",
 	 NULL},
+	{"owner",
+	 "Public key that can replace the node key if it is lost or stolen. "
+	 "The node declares it as soon as its key has an account, unless the "
+	 "ledger has an owner already. An owner is permanent",
+	 "empty"},
 	{"strangers",
 	 "allow: accept any peer. refuse: accept only validators, their "
 	 "sentries and bootstrap "

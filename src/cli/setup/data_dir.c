@@ -3,11 +3,13 @@
 #include "admin/json/genesis_json.h"
 #include "backup/unpack.h"
 #include "base/arena.h"
+#include "base/hex.h"
 #include "base/text.h"
 #include "cli/server/site.h"
 #include "cli/setup/bootstrap_list.h"
 #include "cli/setup/rules_text.h"
 #include "cli/setup/setup.h"
+#include "cli/signing/declaration.h"
 #include "config/config.h"
 #include "config/config_file.h"
 #include "crypto/keystore.h"
@@ -17,6 +19,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -129,6 +132,8 @@ static void put_settings(FILE *f, const struct data_dir_settings *settings)
 	put_setting(f, "listen", settings->listen);
 	put_setting(f, "advertise", settings->advertise);
 	put_setting(f, "role", settings->role);
+	if (settings->owner && settings->owner[0])
+		put_setting(f, "owner", settings->owner);
 	put_setting(f, "strangers", settings->strangers);
 	put_setting(f, "http.access", settings->access);
 	put_setting(f, "grant_sites", settings->grant_sites);
@@ -179,6 +184,49 @@ bool data_dir_config_sets(const struct cli *cli, const char *key)
 	return found;
 }
 
+static enum err check_configured_owner(const struct cli *cli, const char *owner,
+				       struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	struct config_set *set = config_new();
+	enum err e = file_path(path, cli->data_dir, "config.yaml");
+
+	if (!e)
+		e = config_load_file(set, path, text);
+	if (!e && strcasecmp(config_get(set)->owner, owner) != 0)
+		e = err_set(text, ERR_FILE_EXISTS,
+			    "config.yaml already sets another owner; change it "
+			    "there, or omit --owner");
+	config_free(&set);
+	return e;
+}
+
+enum err data_dir_owner(const struct cli *cli, char out[DATA_DIR_OWNER_BYTES],
+			struct err_text *text)
+{
+	const char *given = cli_option(cli, "owner");
+	char keys[FILE_PATH_BYTES];
+	struct public_key owner;
+	struct key_info node;
+
+	out[0] = '\0';
+	if (!given)
+		return ERR_OK;
+
+	/* A node key that is created later cannot equal the owner. */
+	const bool has_node = !file_path(keys, cli->data_dir, "keys") &&
+			      !keystore_info(&node, keys, "node", NULL);
+	const enum err e = declaration_find_owner(
+		cli, &owner, given, has_node ? &node.public_key : NULL, text);
+
+	if (e)
+		return e;
+	hex_encode(out, owner.b, PUBLIC_KEY_BYTES);
+	return data_dir_config_sets(cli, "owner")
+		       ? check_configured_owner(cli, out, text)
+		       : ERR_OK;
+}
+
 /* Not all YAML can be added to at its end. */
 static enum err replace_config(const char *name, struct bytes yaml,
 			       struct err_text *text)
@@ -219,6 +267,7 @@ enum err data_dir_config_add(const struct cli *cli,
 		rest.listen = sets(old, "listen") ? NULL : rest.listen;
 		rest.advertise = sets(old, "advertise") ? NULL : rest.advertise;
 		rest.role = sets(old, "role") ? NULL : rest.role;
+		rest.owner = sets(old, "owner") ? NULL : rest.owner;
 		rest.strangers = sets(old, "strangers") ? NULL : rest.strangers;
 		rest.access = sets(old, "http.access") ? NULL : rest.access;
 		rest.grant_sites =

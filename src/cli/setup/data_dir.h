@@ -25,11 +25,28 @@ enum err data_dir_key(struct cli *cli, struct public_key *out, bool *made,
 /* Delete a newly created node key and its sign log after setup has failed. */
 void data_dir_drop_key(const struct cli *cli);
 
+#define OPTION_OWNER                                                           \
+	{                                                                      \
+		"owner", "KEY|PUBKEY", false,                                  \
+			"Offline key that can replace the node key if it is "  \
+			"lost or "                                             \
+			"stolen. The node declares it automatically, and it "  \
+			"cannot be "                                           \
+			"changed later"                                        \
+	}
+#define DATA_DIR_OWNER_BYTES ((2 * PUBLIC_KEY_BYTES) + 1)
+/* Get the public key of --owner in hex, or "" without that option. Fails like
+ * declaration_find_owner, and with ERR_FILE_EXISTS if config.yaml has another
+ * owner. */
+enum err data_dir_owner(const struct cli *cli, char out[DATA_DIR_OWNER_BYTES],
+			struct err_text *text) MUST_USE;
+
 /* All strings are borrowed. A NULL setting keeps its default. */
 struct data_dir_settings {
 	const char *listen;
 	const char *advertise;
 	const char *role;
+	const char *owner; /* "" also keeps the default */
 	const char *strangers;
 	const char *access; /* http.access */
 	const char *grant_sites;

@@ -141,17 +141,26 @@ static enum err configure(struct cli *cli, const struct genesis *genesis,
 	const bool is_private = new_network_is_private(genesis);
 	const struct founder *own = founders_find(founders, node);
 	const char *peers[CONFIG_BOOTSTRAP_MAX];
-	char sites[NET_GRANT_SITES_BYTES];
+	char sites[NET_GRANT_SITES_BYTES], owner[DATA_DIR_OWNER_BYTES];
 	struct data_dir_settings settings = {
 		.listen = cli_option(cli, "listen"),
 		.advertise = cli_option(cli, "advertise"),
 		.role = cli_option(cli, "role"),
+		.owner = owner,
 		.strangers = is_private ? "refuse" : NULL,
 		.access = is_private ? "members" : NULL,
 		.peers = peers,
 	};
 	int at = 0, count = 0;
+	const enum err e = data_dir_owner(cli, owner, text);
 
+	if (e)
+		return e;
+	if (owner[0] && settings.role && strcmp(settings.role, "observer") == 0)
+		return err_set(
+			text, ERR_USAGE,
+			"a node with --role observer signs nothing, and "
+			"cannot declare an owner; omit one of the two options");
 	while (count < CONFIG_BOOTSTRAP_MAX &&
 	       (peers[count] = cli_option_next(cli, "bootstrap", &at)))
 		count++;
@@ -264,6 +273,31 @@ static enum err check_reachable(const struct cli *cli,
 		"with the founders' entries, or --listen and --bootstrap");
 }
 
+/* Without its entry, nothing verifies a validator's weight and account. A
+ * founder whose key the genesis lacks looks like any observer, except that its
+ * key is older than this command. */
+static enum err check_own_entry(const struct cli *cli,
+				const struct genesis *genesis,
+				const struct founders *founders,
+				const struct public_key *node, bool is_new_key,
+				struct err_text *text)
+{
+	if (!cli_option(cli, "entries") || founders_find(founders, node))
+		return ERR_OK;
+	if (setup_validator(genesis, node))
+		return err_set(text, ERR_GENESIS,
+			       "this node is a validator, but its entry is "
+			       "missing from --entries; append the entry that "
+			       "you signed to that file, and run the command "
+			       "again");
+	if (!is_new_key)
+		cli_note(cli,
+			 "warning: neither the entries nor the genesis "
+			 "have this node's key, so it is only an observer; "
+			 "if you signed an entry with it, reject this genesis");
+	return ERR_OK;
+}
+
 static bool is_genesis_of_node(const char *path)
 {
 	const char *slash = strrchr(path, '/');
@@ -276,7 +310,7 @@ static bool is_genesis_of_node(const char *path)
 	       file_is_there(dir, "config.yaml");
 }
 
-/* The entries do not cover the accounts and the rules, so the sender of the
+/* The entries do not cover the stakes and the rules, so the sender of the
  * file could choose them. The error omits the hash, which must come from
  * another source. A local node's genesis was verified when it was installed. */
 static enum err check_verified(const struct cli *cli, struct err_text *text)
@@ -329,6 +363,8 @@ static enum err init(struct cli *cli, struct genesis *genesis,
 			    : new_network(cli, genesis, node, text);
 	if (!e)
 		e = preflight_genesis(genesis, text);
+	if (!e)
+		e = check_own_entry(cli, genesis, founders, node, made, text);
 	if (!e)
 		e = check_reachable(cli, genesis, node, text);
 	if (!e)
@@ -395,6 +431,7 @@ static const struct cli_option INIT_OPTIONS[] = {
 	OPTION_TRUSTEES,
 	OPTION_OFFICE,
 	OPTION_COUNCIL,
+	OPTION_OWNER,
 	OPTION_LISTEN,
 	OPTION_ADVERTISE,
 	{"bootstrap", "PEER", true,

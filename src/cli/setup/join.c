@@ -39,6 +39,7 @@ struct joining {
 	struct genesis genesis;
 	bool has_reset; /* which has downloaded the genesis */
 	struct public_key node;
+	char owner[DATA_DIR_OWNER_BYTES];
 	bool made_key;
 	struct secret_key *node_key;  /* once the peers are tried with it */
 	bool is_unanswered;	      /* the last attempt reached no peer */
@@ -317,6 +318,7 @@ static enum err finish(struct joining *j)
 				    : NULL;
 	const struct data_dir_settings settings = {
 		.grant_sites = sites,
+		.owner = j->owner,
 		.listen = listen || !j->site.peer[0] ? listen
 						     : join_site_listen(),
 		.advertise = cli_option(cli, "advertise"),
@@ -639,6 +641,7 @@ static enum err prepare_request(struct joining *j)
 	const struct data_dir_settings settings = {
 		.listen = cli_option(j->cli, "listen"),
 		.advertise = cli_option(j->cli, "advertise"),
+		.owner = j->owner,
 	};
 	enum err e = join_site_begin(&j->site, j->cli, &j->text);
 
@@ -648,7 +651,7 @@ static enum err prepare_request(struct joining *j)
 		e = read_config(j);
 	if (!e)
 		e = keep_node_key(j);
-	if (!e && (settings.listen || settings.advertise))
+	if (!e && (settings.listen || settings.advertise || j->owner[0]))
 		e = data_dir_config_merge(j->cli, &settings, &j->text);
 	return e;
 }
@@ -799,7 +802,9 @@ static int cmd_JOIN(struct cli *cli)
 			cli->timeout_given ? cli->timeout_ms : JOIN_TIMEOUT_MS,
 		.teller = {j, show_note, show_progress},
 	};
-	e = is_request ? prepare_request(j) : join(j);
+	e = data_dir_owner(cli, j->owner, &j->text);
+	if (!e)
+		e = is_request ? prepare_request(j) : join(j);
 	data_lock_release(&j->lock);
 	code = e	    ? fail(j, e)
 	       : is_request ? join_site_request(cli)
@@ -841,6 +846,7 @@ static const struct cli_option JOIN_OPTIONS[] = {
 	 "Address to listen on for peers (default: 127.0.0.1:0; with a URL, "
 	 "port 7946 on all interfaces)"},
 	OPTION_ADVERTISE,
+	OPTION_OWNER,
 	OPTION_ENCRYPT,
 	OPTIONS_END};
 

@@ -1,8 +1,10 @@
 #include "cli/setup/new_network.h"
 
 #include "base/arena.h"
+#include "cli/core/render.h"
 #include "cli/power/founding.h"
 #include "cli/setup/accounts.h"
+#include "cli/setup/founders.h"
 #include "cli/setup/predecessor.h"
 #include "cli/setup/setup.h"
 #include "cli/setup/stake_rules.h"
@@ -111,9 +113,11 @@ enum err new_network_check_proposer(const struct cli *cli,
 		"that "
 		"proposal.min_stake and proposal.deposit require; list such an "
 		"account "
-		"with --%s FILE.csv, or lower these parameters with --param",
-		token_text(needed, stake_rules_proposer_stake(genesis)),
-		option);
+		"with --%s FILE.csv%s, or lower these parameters with --param",
+		token_text(needed, stake_rules_proposer_stake(genesis)), option,
+		cli->command == CLI_GENESIS_MAKE
+			? " or `genesis entry --account`"
+			: "");
 }
 
 /* `setup` adds its first member when it writes the files. */
@@ -145,8 +149,25 @@ static enum err take_kind(enum preset *preset, struct cli *cli,
 	return e ? e : founding_take_token(cli, genesis, text);
 }
 
-enum err new_network_decide(struct cli *cli, struct genesis *genesis,
-			    struct err_text *text)
+static void note_permanent_names(const struct cli *cli,
+				 const struct genesis *genesis,
+				 const char *advice)
+{
+	uint32_t names = 0;
+
+	for (uint32_t i = 0; i < genesis->account_count; i++)
+		names += genesis_account_name(genesis, i)[0] != '\0';
+	if (names > 0)
+		cli_note(cli,
+			 "the genesis contains %s, and a name in a genesis can "
+			 "never be erased; %s",
+			 show_some(names, "name"), advice);
+}
+
+/* `founders` may be NULL. */
+enum err new_network_of_founders(struct cli *cli, struct genesis *genesis,
+				 const struct founders *founders,
+				 struct err_text *text)
 {
 	const bool is_site = cli->command == CLI_SETUP;
 	enum preset preset = PRESET_NONE;
@@ -154,6 +175,10 @@ enum err new_network_decide(struct cli *cli, struct genesis *genesis,
 	if (cli_option(cli, "successor-of")) {
 		const enum err e = predecessor_take(cli, genesis, text);
 
+		if (!e)
+			note_permanent_names(cli, genesis,
+					     "a successor takes the current "
+					     "names from the backup");
 		return e ? e : setup_council(cli, genesis, cli->keys, text);
 	}
 
@@ -164,9 +189,16 @@ enum err new_network_decide(struct cli *cli, struct genesis *genesis,
 	    setup_counts_heads(genesis))
 		preset_apply(genesis, PRESET_MEMBERS);
 	if (!e && !is_site)
-		e = accounts_for_genesis(cli, genesis, text);
+		e = founders && !cli_option(cli, "accounts")
+			    ? founders_add_accounts(founders, genesis, text)
+			    : accounts_for_genesis(cli, genesis, text);
 	if (e)
 		return e;
+	if (setup_counts_heads(genesis))
+		note_permanent_names(
+			cli, genesis,
+			"to avoid that, list the members by key alone, and let "
+			"them set their names with `members name`");
 	preset_apply_founding(genesis, preset);
 	e = setup_params(cli, genesis, text);
 	if (is_site)
@@ -177,6 +209,12 @@ enum err new_network_decide(struct cli *cli, struct genesis *genesis,
 	return e || (preset == PRESET_TOKENS && !setup_counts_heads(genesis))
 		       ? e
 		       : new_network_check_proposer(cli, genesis, text);
+}
+
+enum err new_network_decide(struct cli *cli, struct genesis *genesis,
+			    struct err_text *text)
+{
+	return new_network_of_founders(cli, genesis, NULL, text);
 }
 
 enum err new_network_for_test(struct cli *cli, struct genesis *genesis,

@@ -7,11 +7,19 @@
 
 #include "ledger/genesis.h"
 
+struct founders;
+
 /* Fill a genesis from setup_genesis() with the rules, accounts and offices that
  * the command's options give. `setup` may ask on the terminal. Refuses a
  * genesis in which nobody can propose. */
 enum err new_network_decide(struct cli *cli, struct genesis *genesis,
 			    struct err_text *text) MUST_USE;
+
+/* The same for `genesis make`. Without --accounts, the accounts are those of
+ * the entries. */
+enum err new_network_of_founders(struct cli *cli, struct genesis *genesis,
+				 const struct founders *founders,
+				 struct err_text *text) MUST_USE;
 
 /* Apply only the offices, preset, token and parameters, for `testnet up`. A
  * test network otherwise keeps the ledger's defaults, to show every mechanism.

@@ -198,6 +198,11 @@ void predecessor_put(json_t *result, const struct genesis *genesis)
 	json_put(o, "height", json_u64(lineage->height));
 	json_put(o, "accounts_hash", json_hash(&accounts));
 	json_put(o, "private", json_boolean(lineage->is_private));
+	json_put(o, "time_ms", json_u64(lineage->time_ms));
+	json_put(o, "earlier", json_array());
+	for (uint32_t i = 0; i + 1 < lineage->count; i++)
+		json_push(json_object_get(o, "earlier"),
+			  json_hash(&lineage->networks[i]));
 	json_put(result, "predecessor", o);
 }
 
@@ -205,12 +210,18 @@ void predecessor_show(const json_t *result)
 {
 	const json_t *o = json_object_get(result, "predecessor");
 
-	if (o)
-		printf("\nThis %s network claims to continue another network, "
-		       "which has not confirmed that.\n"
-		       "predecessor    %s, block %s\naccounts hash  %s\n",
-		       json_get_flag(o, "private") ? "private" : "public",
-		       json_get_text(o, "genesis_hash"),
-		       json_get_text(o, "height"),
-		       json_get_text(o, "accounts_hash"));
+	const json_t *earlier = json_object_get(o, "earlier");
+
+	if (!o)
+		return;
+	printf("\nThis %s network claims to continue another network, "
+	       "which has not confirmed that.\n"
+	       "predecessor    %s, block %s of %s\n",
+	       json_get_flag(o, "private") ? "private" : "public",
+	       json_get_text(o, "genesis_hash"), json_get_text(o, "height"),
+	       show_time(json_get_number(o, "time_ms")));
+	for (size_t i = json_array_size(earlier); i-- > 0;)
+		printf("before that    %s\n",
+		       json_string_value(json_array_get(earlier, i)));
+	printf("accounts hash  %s\n", json_get_text(o, "accounts_hash"));
 }

@@ -9,6 +9,7 @@
 #include "cli/signing/office_spec.h"
 #include "counting/count.h"
 #include "governance/authority/short_vote.h"
+#include "governance/proposals/early_end.h"
 #include "governance/voting/tally.h"
 
 #include <stdio.h>
@@ -77,9 +78,23 @@ static const char *quorum_ballots(const struct rules *rules)
 					    : "the support";
 }
 
+static json_t *describe_length(const struct genesis *g, uint32_t type)
+{
+	return json_format(early_end_is_enabled(&g->governance)
+				   ? "It ends when it is settled, and after %s "
+				     "at the latest, "
+				     "unless the proposer chooses a fixed end "
+				     "(at least %s)."
+				   : "It lasts %s, unless the proposer chooses "
+				     "another end (at least %s).",
+			   period(value_of(g, type, "voting_ms")).text,
+			   period(shortest_ms(g, type)).text);
+}
+
 static json_t *describe_type(const struct genesis *g, uint32_t type,
 			     const char *subject)
 {
+	json_auto_t *length = describe_length(g, type);
 	struct rules rules, standard;
 
 	rules_from_params(&rules, &g->governance, type);
@@ -91,12 +106,10 @@ static json_t *describe_type(const struct genesis *g, uint32_t type,
 			rules.quorum_bp = standard.quorum_bp;
 	}
 	return json_format(
-		"%s opens %s. It lasts %s, unless the proposer chooses another "
-		"end (at least %s). It needs %s of %s%s and %s %s of the "
+		"%s opens %s. %s It needs %s of %s%s and %s %s of the "
 		"votes for and against, and takes effect %s.",
 		subject, wait_of(value_of(g, type, "delay_ms")).text,
-		period(value_of(g, type, "voting_ms")).text,
-		period(shortest_ms(g, type)).text, quorum_ballots(&rules),
+		json_string_value(length), quorum_ballots(&rules),
 		show_bp(rules.quorum_bp),
 		g->token.source		? " of the supply"
 		: setup_counts_heads(g) ? ""
@@ -150,6 +163,13 @@ static json_t *stake_rules(const struct genesis *g)
 		stake_rules_least_support(g));
 	json_t *keys = stake_rules_vital_keys(g);
 
+	if (early_end_is_enabled(&g->governance))
+		json_push(
+			list,
+			json_string(
+				"A vote is settled when those who have not "
+				"voted can no longer change its outcome. "
+				"Elections and hidden votes never end early."));
 	if (keys)
 		json_push(list, keys);
 	return list;
@@ -381,7 +401,9 @@ static json_t *describe_office(const struct office_rules *r)
 		count_method_name((enum count_method)(r->method - 1)),
 		r->limits_marks ? ", with one mark for each seat" : "",
 		r->plurality ? ", without the need for a majority" : "",
-		period(r->nomination_ms).text, json_string_value(endorsers),
+		r->nomination_ms > 0 ? period(r->nomination_ms).text
+				     : "the default period",
+		json_string_value(endorsers),
 		r->appoints ? " Its holders can fill a vacancy." : "",
 		r->convenes ? " Its holders call meetings." : "");
 }

@@ -101,6 +101,16 @@ const struct genesis_validator *setup_validator(const struct genesis *genesis,
 	return NULL;
 }
 
+bool setup_find_account(const struct genesis *genesis, uint32_t *index,
+			const struct public_key *key)
+{
+	for (*index = 0; *index < genesis->account_count; ++*index) {
+		if (public_key_equal(&genesis->accounts[*index].key, key))
+			return true;
+	}
+	return false;
+}
+
 void setup_short_hash(char out[SETUP_SHORT_BYTES], const struct hash *hash)
 {
 	char hex[HASH_HEX_BYTES];

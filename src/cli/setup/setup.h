@@ -17,6 +17,11 @@ enum err setup_genesis(struct genesis *genesis, const char *chain_id, bool fast,
 const struct genesis_validator *setup_validator(const struct genesis *genesis,
 						const struct public_key *key);
 
+/* Get the index of the account with this key. Returns false if there is none.
+ */
+bool setup_find_account(const struct genesis *genesis, uint32_t *index,
+			const struct public_key *key);
+
 /* What people compare of a genesis hash: its first half, in groups of four.
  * Less would let whoever collects the entries find two genesis files alike in
  * it. */

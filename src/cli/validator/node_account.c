@@ -208,6 +208,40 @@ int node_account_ensure_link(struct cli *cli, const struct public_key *node)
 	return node_account_link(cli, node, &chain.address);
 }
 
+int node_account_cause_checkpoint(struct cli *cli,
+				  const struct public_key *node)
+{
+	const bool finalized = cli->finalized;
+	struct payload payload = {.kind = PAYLOAD_SET_NAME};
+	struct admin_error error;
+	json_auto_t *list = NULL;
+	json_auto_t *account = NULL;
+	json_auto_t *result = NULL;
+	int failed = cli_call(cli, "validator.list", json_object(), &list);
+
+	if (failed || cli->dry_run ||
+	    json_get_number(list, "checkpoint_height") > 0)
+		return failed;
+
+	const enum err e = cli_ask(cli, "voter.get", id_params_account(node),
+				   &account, &error);
+
+	if (e)
+		return e == ERR_UNKNOWN_ACCOUNT ? CLI_EXIT_OK
+						: cli_refused(cli, &error);
+	failed = node_account_sign_as_node(cli);
+	if (failed)
+		return failed;
+	cli_note(cli, "a declaration needs a checkpoint, and this new network "
+		      "has none; the node first sends a transaction that "
+		      "changes nothing");
+	payload.set_name.name = cli_bytes(json_get_text(account, "name"));
+	cli->finalized = true;
+	failed = cli_transact(cli, &payload, &result);
+	cli->finalized = finalized;
+	return failed;
+}
+
 /* Only validators can sponsor here, so the node key signs by default. */
 static int take_proof(struct cli *cli, struct payload_sponsor *s)
 {

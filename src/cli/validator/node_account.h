@@ -24,4 +24,10 @@ int node_account_link(struct cli *cli, const struct public_key *node,
  * declare itself only with an address. */
 int node_account_ensure_link(struct cli *cli, const struct public_key *node);
 
+/* On a network without a checkpoint, let the node key set the name that it has
+ * already. That transaction causes the checkpoint that a declaration needs.
+ * Does nothing if the key has no account. Returns the exit code. */
+int node_account_cause_checkpoint(struct cli *cli,
+				  const struct public_key *node);
+
 #endif

@@ -48,24 +48,11 @@ static enum err find_node_key(const struct cli *cli, struct public_key *out,
 	return e;
 }
 
-/* An owner cannot be corrected. Seven of eight mistyped keys are unusable. */
-static enum err find_owner(struct cli *cli, struct public_key *out,
-			   const char *given, struct err_text *text)
-{
-	const enum err e = cli_find_key(out, cli->keys, given, text);
-
-	if (e || public_key_is_usable(out))
-		return e;
-	return err_set(text, ERR_USAGE,
-		       "%.64s is not a valid public key; copy the owner's key "
-		       "from \"bcai-gov key show\"",
-		       given);
-}
-
 /* ---- Declaration ---- */
 
 static enum err take_declaration(struct cli *cli, char host[ADDRESS_HOST_BYTES],
 				 struct payload_declare *d,
+				 const struct public_key *node,
 				 struct err_text *text)
 {
 	const char *address = cli_option(cli, "address");
@@ -73,7 +60,8 @@ static enum err take_declaration(struct cli *cli, char host[ADDRESS_HOST_BYTES],
 	uint16_t port;
 
 	if (owner) {
-		enum err e = find_owner(cli, &d->owner, owner, text);
+		enum err e = declaration_find_owner(cli, &d->owner, owner, node,
+						    text);
 
 		if (e)
 			return e;
@@ -120,14 +108,12 @@ static int cmd_VALIDATOR_DECLARE(struct cli *cli)
 	enum err e = find_node_key(cli, &key, &text);
 
 	if (!e)
-		e = take_declaration(cli, host, &p.declare, &text);
-	if (!e && public_key_equal(&p.declare.owner, &key))
-		e = err_set(&text, ERR_USAGE,
-			    "--owner must differ from the node key, or anyone "
-			    "who steals the node key would also be its owner");
+		e = take_declaration(cli, host, &p.declare, &key, &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	failed = p.declare.port ? refuse_if_hidden(cli) : CLI_EXIT_OK;
+	if (!failed)
+		failed = node_account_cause_checkpoint(cli, &key);
 	if (!failed)
 		failed = node_account_ensure(cli, &has_account, &key);
 	if (failed || !has_account)
@@ -321,7 +307,9 @@ static int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
 
 	if (failed)
 		return failed;
-	e = next ? find_owner(cli, &p.replace.owner, next, &text) : ERR_OK;
+	e = next ? declaration_find_owner(cli, &p.replace.owner, next, NULL,
+					  &text)
+		 : ERR_OK;
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	if (cli_option(cli, "offline"))

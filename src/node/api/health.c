@@ -16,6 +16,7 @@
 #include "node/driver/clocks.h"
 #include "node/driver/sign_recovery.h"
 #include "node/epoch/upgrade.h"
+#include "node/epoch/owner.h"
 #include "node/mempool/own_txs.h"
 #include "node/monitor/delays.h"
 #include "node/monitor/facts.h"
@@ -428,6 +429,15 @@ static bool check_submissions(struct admin_check *out, const struct node *n)
 	return true;
 }
 
+static bool check_owner_key(struct admin_check *out, const struct node *n)
+{
+	if (!owner_explain_conflict(n, out->text))
+		return false;
+	out->name = "owner key";
+	out->ok = false;
+	return true;
+}
+
 static void check_quorum(struct admin_check *out, const struct diagnosis *d)
 {
 	const struct assessment *a = &d->result;
@@ -537,6 +547,7 @@ size_t health_look(struct node *n, struct admin_check *out, size_t max)
 	count += peer_health(n, &rows[count]);
 	count += check_evidence(&rows[count], n);
 	count += check_submissions(&rows[count], n);
+	count += check_owner_key(&rows[count], n);
 	count += trustee_health(&rows[count], &d);
 	count += listeners_health(n->listeners, &rows[count]);
 	count += notify_health(n, &rows[count]);

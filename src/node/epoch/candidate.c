@@ -1,14 +1,17 @@
 /* Automatic declarations (SPEC governance 16.6). An elected node declares that
  * it is ready until it joins the validator set, if its links permit that
  * (seating.h). A validator declares which protocol version its release
- * supports. */
+ * supports. A node with the setting `owner` declares that key. */
 #include "node/state.h"
 
 #include "node/epoch/candidate.h"
+#include "base/clock.h"
 #include "base/log.h"
 #include "base/protocol.h"
+#include "governance/members/members.h"
 #include "net/address.h"
 #include "node/driver/clocks.h"
+#include "node/epoch/owner.h"
 #include "node/mempool/own_txs.h"
 #include "node/sync/sync.h"
 #include "node/trustee/trustee.h"
@@ -184,21 +187,56 @@ void candidate_turned(const struct node *n, bool observed)
 			 advice_after_leaving(n));
 }
 
+/* A declaration must refer to a checkpoint, and a network makes none before its
+ * first transaction. Any account may set the name that it has already. */
+static void cause_first_checkpoint(struct node *n)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	struct payload p = {.kind = PAYLOAD_SET_NAME};
+	uint32_t account = 0;
+
+	if (!governance_find_account(g, &account, secret_key_public(n->key)))
+		return;
+
+	const char *name = governance_name(g, account);
+
+	p.set_name.name = (struct bytes){(const uint8_t *)name, strlen(name)};
+	own_txs_say(n->own_txs, &p);
+}
+
+static void log_owner_conflict(struct node *n)
+{
+	char text[ERR_TEXT_BYTES];
+
+	if (owner_explain_conflict(n, text) &&
+	    lasting_is_due(&n->owner_log, clock_mono_ms()))
+		log_warn(NODE, "%s", text);
+}
+
 void candidate_look(struct node *n)
 {
 	struct payload p = {.kind = PAYLOAD_DECLARE};
 	char host[ADDRESS_HOST_BYTES];
-	bool wanted = is_wanted(n);
+	const bool wanted = is_wanted(n);
 	const bool is_linked = seating_may_declare(n);
+	/* An elected node gets its seat by any declaration, so its owner must
+	 * wait for the links too. */
+	const bool names_owner =
+		(is_linked || !wanted) && owner_to_declare(n, &p.declare.owner);
 
 	tell_addresses(n);
 	note_hindrance(n, wanted);
-	if (!n->signlog || !is_linked || !has_reason_to_declare(n, wanted) ||
-	    !sync_is_current(n) ||
-	    !governance_last_checkpoint(ledger_governance(n->ledger),
-					&p.declare.height,
-					&p.declare.checkpoint))
+	log_owner_conflict(n);
+	if (!n->signlog || is_retired(n) || !sync_is_current(n) ||
+	    !(names_owner || (is_linked && has_reason_to_declare(n, wanted))))
 		return;
+	if (!governance_last_checkpoint(ledger_governance(n->ledger),
+					&p.declare.height,
+					&p.declare.checkpoint)) {
+		if (names_owner)
+			cause_first_checkpoint(n);
+		return;
+	}
 	p.declare.protocol = protocol_version_supported();
 	put_address(n, &p.declare, host);
 	/* The declaration in the ledger is out of date: replace it. */

@@ -114,7 +114,8 @@ static struct subject subject_of(const struct payload *p)
 	struct evidence e;
 	struct reader r;
 
-	assert(payload_kind_is_automatic(p->kind));
+	assert(payload_kind_is_automatic(p->kind) ||
+	       p->kind == PAYLOAD_SET_NAME);
 	if (p->kind == PAYLOAD_EVIDENCE) {
 		reader_init(&r, p->evidence.raw.data, p->evidence.raw.size);
 		evidence_read(&r, &e);

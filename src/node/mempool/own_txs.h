@@ -35,7 +35,8 @@ void own_txs_free(struct own_txs **o);
 /* Have it said; true when it stands in the ledger, or need not any more. Of the
  * kinds from link to chain_report, which are about one thing each, a
  * declaration, and evidence: one piece against each validator of an epoch. A
- * trustee has one message for each proposal, round, step and part. */
+ * trustee has one message for each proposal, round, step and part. The node can
+ * also repeat its name, to cause a network's first checkpoint. */
 bool own_txs_say(struct own_txs *o, const struct payload *payload);
 /* What it says about the same thing is another now. */
 void own_txs_take_back(struct own_txs *o, const struct payload *payload);

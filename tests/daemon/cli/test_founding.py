@@ -138,6 +138,11 @@ def test_a_few_stakeholders_are_the_same_in_every_way(context):
     assert [rules[name] for name in ("standard.mechanism", "standard.quorum_counts_abstain",
                                      "proposal.deposit", "trustee.work_per_ms", "access")] == [
         1, 0, 0, 16, None]
+    assert [of_types(rules, "delay_ms", 0), *(rules[name] for name in (
+        "vote.early_end", "stake.maturity_ms", "detect.surge_share_bp",
+        "constitutional.timelock_ms"))] == [{0}, 1, 0, 10000, DAY_S * 1000]
+    expect_in("opens immediately. It ends when it is settled, and after 14 days at the latest",
+              founder.rules)
     expect_in("more than half of all voting power", founder.rules)
     expect_in("Losing 2 account keys can end all decisions permanently, for example those of f0, f1",
               founder.rules)
@@ -150,6 +155,7 @@ def test_the_majority_rule_has_limits(context):
     assert of_types(founder.init("--accounts", thirty, "--preset", "tokens"), "quorum_bp", 1000) == {1000}
     large = founder.init("--accounts", founder.accounts(*[10000] * 31))
     assert (of_types(large, "quorum_bp", 1000), large["standard.mechanism"]) == ({1000}, 1)
+    assert "settled" not in founder.rules and "vote.early_end" not in large
     chosen = founder.init("--accounts", thirty, "--param", "treasury.quorum_bp=5%", "--param",
                           "technical.mechanism=2")
     assert (chosen["treasury.quorum_bp"], chosen["technical.mechanism"]) == (500, 2)
@@ -217,7 +223,7 @@ def test_the_majority_replaces_a_dead_validator(context):
                    lambda: node.rpc("proposal.get", proposal=number)["state"] == state)
 
     gov("proposal", "submit", "--as", "anna", "--title", "Ours")
-    pass_days(1, 1, "voting")
+    pass_days(0, 1, "voting")
     for name, choice in zip(names, ("for", "for", "abstain")):
         gov("vote", "1", choice, "--as", name)
     pass_days(7, 1, "rejected")
@@ -225,9 +231,9 @@ def test_the_majority_replaces_a_dead_validator(context):
         gov("delegate", "set", "anna", "--as", name)
     gov("proposal", "submit", "--as", "anna", "--type", "constitutional", "--title", "Remove",
         "--action", f"validators remove {dead.node_id}")
-    pass_days(2, 2, "voting")
+    pass_days(0, 2, "voting")
     gov("vote", "2", "for", "--as", "anna")
     gov("vote", "2", "against", "--as", "dan")
     pass_days(14, 2, "queued")
-    pass_days(2, 2, "executed")
+    pass_days(1, 2, "executed")
     wait_until("the set has three validators", 90, lambda: int(node.status()["validators"]) == 3)

@@ -105,6 +105,9 @@ def test_guide_operator(context):
             # A step of one day would count as a halt and extend every vote.
             command = command.replace(
                 "genesis make ", f"genesis make --param halt.min_ms={NEVER_A_HALT_MS} ")
+            # The pages show an open vote, and a preset would delay it.
+            if PRESET:
+                command = command.replace("genesis make ", "genesis make --param standard.delay_ms=0 ")
             if command.endswith(" doctor"):
                 super().run(WAIT_UNTIL_STEADY)
             if " wait proposal " in command:
@@ -114,8 +117,6 @@ def test_guide_operator(context):
                 output, code = super().run(command)
             # The pages omit the shell's job notices, such as "[1] 4711".
             output = re.sub(r"^\[\d+\].*\n", "", output, flags=re.M)
-            if PRESET in ("members", "association"):
-                output = re.sub(r".*ignoring unused columns: stake, reputation\n", "", output)
             for pattern in LEARNT:
                 found = re.search(pattern, output, re.M)
                 shown = re.search(pattern, shows, re.M)

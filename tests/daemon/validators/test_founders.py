@@ -11,6 +11,7 @@ from lib.inputs import FIRST_ACCOUNT
 from lib.network import Failure, wait_until
 
 RECORDS = os.path.join(os.path.dirname(__file__), "..", "..", "compat")
+TYPES = ("standard", "technical", "constitutional", "treasury", "parameter", "crosschain")
 
 
 def start(founders):
@@ -181,7 +182,8 @@ def test_founders_defaults(context):
         set(given.items())
     differ = {(name, value) for name, value in differ if not name.endswith((
         ".mechanism", ".quorum_bp", ".quorum_counts_abstain", ".carry_cap_bp", "proposal.deposit",
-        "trustee.work_per_ms"))}
+        "trustee.work_per_ms", "constitutional.timelock_ms", "stake.maturity_ms",
+        "detect.surge_share_bp", "vote.early_end", *(f"{kind}.delay_ms" for kind in TYPES)))}
     if differ:
         raise Failure(f"list and genesis differ in {differ}")
     row = next(r for r in rows if r["name"] == "standard.voting_ms")

@@ -1,0 +1,14 @@
+/* The setting `owner`: the key that can replace this node's key. */
+#ifndef BCAI_CONFIG_CONFIG_OWNER_H
+#define BCAI_CONFIG_CONFIG_OWNER_H
+
+#include "config/config.h"
+#include "crypto/sign.h"
+
+/* Returns false unless the setting is a usable public key. */
+bool config_owner(const struct config *config, struct public_key *out);
+/* Returns ERR_CONFIG if the setting is neither empty nor such a key. */
+enum err config_check_owner(const struct config *config,
+			    struct err_text *text) MUST_USE;
+
+#endif

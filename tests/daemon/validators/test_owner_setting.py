@@ -1,0 +1,94 @@
+"""The owner that `init --owner` and `join --owner` configure, and that the node declares."""
+
+import functools
+import os
+import pathlib
+
+import pytest
+
+from lib.assertions import expect_in
+from lib.daemon import Daemon
+from lib.founders import Founders
+from lib.inputs import FIRST_ACCOUNT
+from lib.network import refuses, wait_until
+
+USAGE = 3
+UNUSABLE = "00" * 32
+
+
+def new_key(net, name):
+    return net.cli("key", "new", name, expect=0).data["public_key"]
+
+
+def found(context, *words, owner=None):
+    """A running network of one validator, without any transaction so far."""
+    net = Founders(context, 1)
+    net.owner = new_key(net, "owner")
+    net.at(0, "init", "--chain-id", "coop", "--accounts", net.accounts, "--listen",
+           net.addresses[0], *words, *(["--owner", owner(net.owner)] if owner else []), expect=0)
+    net.start()
+    return net, net.nodes[0]
+
+
+def owners(node):
+    rows = node.rpc("validator.list", candidates=True)["validators"]
+    return {row["node_id"]: row["owner"] for row in rows if row["owner"]}
+
+
+def owner_rows(node):
+    return [row for row in node.cli("health").data["checks"] if row["name"] == "owner key"]
+
+
+@pytest.mark.parametrize("words", [(), ("--preset", "association")])
+def test_a_founder_declares_its_owner(context, words):
+    net, node = found(context, *words, owner=lambda key: "0x" + key.upper())
+    wait_until("the owner is declared", 30, lambda: owners(node) == {node.node_id: net.owner})
+    assert not owner_rows(node)
+
+
+def test_a_manual_declaration_needs_no_earlier_transaction(context):
+    """A setting that differs from that owner is then reported, and never sent."""
+    net, node = found(context)
+    net.at(0, "validator", "declare", "--owner", net.owner, expect=0)
+    assert owners(node) == {node.node_id: net.owner}
+    node.stop()
+    with pathlib.Path(net.folders[0], "config.yaml").open("a", encoding="utf-8") as file:
+        file.write(f"owner: {new_key(net, 'other')}\n")
+    net.start()
+    node = net.nodes[0]
+    (row,) = owner_rows(node)
+    assert not row["ok"]
+    expect_in(f"owner of this node is {net.owner}", row["text"])
+    log = pathlib.Path(net.folders[0] + ".log")
+    wait_until("the conflict is logged", 30, lambda: row["text"] in log.read_text("utf-8"))
+    assert owners(node) == {node.node_id: net.owner}
+
+
+def test_a_joined_node_declares_its_owner_once_it_has_an_account(context):
+    net, node = found(context)
+    folder = os.path.join(context.folder, "guest")
+    join = ("--data-dir", folder, "join", f"{node.node_id}@{net.addresses[0]}", "--genesis-hash",
+            node.status()["genesis_hash"], "--owner")
+    refuses(net.cli, [([*join, UNUSABLE], USAGE, "not a valid public key")])
+    guest = net.cli(*join, "owner", expect=0).data["node_id"]
+    with Daemon(context, folder) as daemon:
+        wait_until("the guest is ready", 30, lambda: (daemon.rpc("node.ready") or {}).get("ready"))
+        node.cli("validator", "sponsor", guest, "--as", "anna", expect=0)
+        wait_until("the owner is declared", 30, lambda: owners(node) == {guest: net.owner})
+
+
+def test_an_unsafe_owner_is_refused(context):
+    net = Founders(context, 1)
+    key, owner = net.make_key(0), new_key(net, "owner")
+    init = ["init", "--chain-id", "coop", *FIRST_ACCOUNT, "--owner"]
+    refuses(functools.partial(net.at, 0), [
+        ([*init, UNUSABLE], USAGE, "not a valid public key"),
+        ([*init, key], USAGE, "must differ from the node key"),
+        ([*init, owner, "--role", "observer"], USAGE, "cannot declare an owner")])
+    net.at(0, *init, owner, expect=0)
+    config = pathlib.Path(net.folders[0], "config.yaml")
+    join = net.at(0, "join", f"{key}@{net.addresses[0]}", "--genesis-hash", "11" * 32, "--owner",
+                  new_key(net, "other"))
+    expect_in("already sets another owner", join.data["error"]["message"])
+    config.write_text(config.read_text("utf-8").replace(owner, UNUSABLE), "utf-8")
+    expect_in("not a valid public key", net.at(0, "config", "check").out)
