@@ -101,7 +101,7 @@ class ShapedNetwork:
         (self.folder / "members.csv").write_text("name,key,stake,reputation\n" + "".join(
             f"m{i},{member.public.hex()},100000,50\n" for i, member in enumerate(members)), "ascii")
         self.gov(0, "genesis make entries --accounts members.csv --file genesis.json "
-                    "--param standard.delay_ms=0")
+                    "--param standard.delay_ms=0 --param vote.early_end=0")
         short_hash = self.gov(0, "genesis show genesis.json").split("\nshort hash")[1].split()[0]
         for host in hosts:
             output = self.gov(host, "init --genesis genesis.json --entries entries --yes "

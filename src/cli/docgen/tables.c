@@ -296,7 +296,8 @@ static const struct doc_setting PEERS[] = {
 	{"owner",
 	 "Public key that can replace the node key if it is lost or stolen. "
 	 "The node declares it as soon as its key has an account, unless the "
-	 "ledger has an owner already. An owner is permanent",
+	 "ledger has an owner already. An owner is permanent. A node with "
+	 "role: observer declares nothing",
 	 "empty"},
 	{"strangers",
 	 "allow: accept any peer. refuse: accept only validators, their "

@@ -302,3 +302,17 @@ enum err accounts_for_testnet(struct cli *cli, struct genesis *genesis,
 	progress_begin(&making, cli, "creating voter keys", "keys", 0);
 	return take_list(&l, cli_option(cli, "voters"));
 }
+
+void accounts_note_names(const struct cli *cli, const struct genesis *genesis,
+			 const char *advice)
+{
+	uint32_t names = 0;
+
+	for (uint32_t i = 0; i < genesis->account_count; i++)
+		names += genesis_account_name(genesis, i)[0] != '\0';
+	if (names > 0)
+		cli_note(cli,
+			 "the genesis contains %s, and a name in a genesis can "
+			 "never be erased; %s",
+			 show_some(names, "name"), advice);
+}

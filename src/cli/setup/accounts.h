@@ -18,4 +18,8 @@ enum err accounts_for_genesis(struct cli *cli, struct genesis *genesis,
 enum err accounts_for_testnet(struct cli *cli, struct genesis *genesis,
 			      const char *keys, struct err_text *text) MUST_USE;
 
+/* If any account has a name, report that it can never be erased. */
+void accounts_note_names(const struct cli *cli, const struct genesis *genesis,
+			 const char *advice);
+
 #endif

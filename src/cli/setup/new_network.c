@@ -1,7 +1,6 @@
 #include "cli/setup/new_network.h"
 
 #include "base/arena.h"
-#include "cli/core/render.h"
 #include "cli/power/founding.h"
 #include "cli/setup/accounts.h"
 #include "cli/setup/founders.h"
@@ -149,21 +148,6 @@ static enum err take_kind(enum preset *preset, struct cli *cli,
 	return e ? e : founding_take_token(cli, genesis, text);
 }
 
-static void note_permanent_names(const struct cli *cli,
-				 const struct genesis *genesis,
-				 const char *advice)
-{
-	uint32_t names = 0;
-
-	for (uint32_t i = 0; i < genesis->account_count; i++)
-		names += genesis_account_name(genesis, i)[0] != '\0';
-	if (names > 0)
-		cli_note(cli,
-			 "the genesis contains %s, and a name in a genesis can "
-			 "never be erased; %s",
-			 show_some(names, "name"), advice);
-}
-
 /* `founders` may be NULL. */
 enum err new_network_of_founders(struct cli *cli, struct genesis *genesis,
 				 const struct founders *founders,
@@ -175,10 +159,6 @@ enum err new_network_of_founders(struct cli *cli, struct genesis *genesis,
 	if (cli_option(cli, "successor-of")) {
 		const enum err e = predecessor_take(cli, genesis, text);
 
-		if (!e)
-			note_permanent_names(cli, genesis,
-					     "a successor takes the current "
-					     "names from the backup");
 		return e ? e : setup_council(cli, genesis, cli->keys, text);
 	}
 
@@ -195,7 +175,7 @@ enum err new_network_of_founders(struct cli *cli, struct genesis *genesis,
 	if (e)
 		return e;
 	if (setup_counts_heads(genesis))
-		note_permanent_names(
+		accounts_note_names(
 			cli, genesis,
 			"to avoid that, list the members by key alone, and let "
 			"them set their names with `members name`");

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "cli/data/backup_verify.h"
+#include "cli/setup/accounts.h"
 #include "cli/setup/new_network.h"
 #include "cli/setup/setup.h"
 #include "config/config.h"
@@ -158,6 +159,9 @@ static enum err derive(void *context, const struct ledger *ledger,
 		 show_time(lineage->time_ms));
 	report_carried(s, ledger_governance(ledger));
 	report_lost(s, ledger_governance(ledger));
+	accounts_note_names(
+		s->cli, s->genesis,
+		"a successor takes the current names from the backup");
 	return ERR_OK;
 }
 

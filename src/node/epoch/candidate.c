@@ -129,6 +129,16 @@ static void put_address(const struct node *n, struct payload_declare *d,
 	d->port = host[0] ? port : 0;
 }
 
+/* Naming an owner is no reason to publish an address permanently. */
+static void keep_address(const struct node *n, struct payload_declare *d)
+{
+	const struct candidate *x = own_candidate(n);
+	const char *host = x ? x->host : "";
+
+	d->host = (struct bytes){(const uint8_t *)host, strlen(host)};
+	d->port = x ? x->port : 0;
+}
+
 static bool is_retired(const struct node *n)
 {
 	const struct candidate *x = own_candidate(n);
@@ -219,6 +229,7 @@ void candidate_look(struct node *n)
 	char host[ADDRESS_HOST_BYTES];
 	const bool wanted = is_wanted(n);
 	const bool is_linked = seating_may_declare(n);
+	const bool is_due = is_linked && has_reason_to_declare(n, wanted);
 	/* An elected node gets its seat by any declaration, so its owner must
 	 * wait for the links too. */
 	const bool names_owner =
@@ -227,8 +238,8 @@ void candidate_look(struct node *n)
 	tell_addresses(n);
 	note_hindrance(n, wanted);
 	log_owner_conflict(n);
-	if (!n->signlog || is_retired(n) || !sync_is_current(n) ||
-	    !(names_owner || (is_linked && has_reason_to_declare(n, wanted))))
+	if (!n->signlog || is_retired(n) || !(is_due || names_owner) ||
+	    !sync_is_current(n))
 		return;
 	if (!governance_last_checkpoint(ledger_governance(n->ledger),
 					&p.declare.height,
@@ -238,7 +249,10 @@ void candidate_look(struct node *n)
 		return;
 	}
 	p.declare.protocol = protocol_version_supported();
-	put_address(n, &p.declare, host);
+	if (is_due)
+		put_address(n, &p.declare, host);
+	else
+		keep_address(n, &p.declare);
 	/* The declaration in the ledger is out of date: replace it. */
 	if (own_txs_say(n->own_txs, &p))
 		own_txs_take_back(n->own_txs, &p);

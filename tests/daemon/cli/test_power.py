@@ -107,7 +107,9 @@ def found_with_genesis(context, chain, token):
         ([*home, "power", "connect", *source[2:]], REFUSED, "has a token")])
     made = cli(*make, *source, "--param", "standard.quorum_bp=300", "--council",
                f"threshold=1 {FAUCET}", expect=0).data
-    values = {row["name"]: row["value"] for row in made["parameters"]}
+    expect("the differences", [row["name"] for row in made["parameters"] if "quorum" in row["name"]],
+           ["standard.quorum_bp"])
+    values = json.loads(genesis.read_text())["parameters"]
     expect("quorums", (values["standard.quorum_bp"], values["treasury.quorum_bp"]), ("300", "400"))
     expect("the council", made["council"]["members"][0]["key"], FAUCET[2:].lower().zfill(64))
     expect_in("timestamp clock", table(context, "genesis", "show", str(genesis)))

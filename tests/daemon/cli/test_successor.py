@@ -171,7 +171,7 @@ def test_successor_of_a_released_backup(context):
     gov(*words, folder / "cut", expect=CHECK_FAILED)
     refuses(gov, [((*words, backup, "--preset", "members"), USAGE, "omit --preset"),
                   (("init", "--genesis", "x", "--successor-of", backup), USAGE, "requires --chain-id")])
-    gov(*words, backup)
+    assert "can never be erased" in gov(*words, backup).err
     assert "members" not in (folder / "new/config.yaml").read_text()
     with Daemon(context, str(folder / "new")) as node:
         wait_until("the node runs", 120, lambda: node.rpc("node.ready")["ready"])

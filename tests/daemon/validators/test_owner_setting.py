@@ -68,13 +68,16 @@ def test_a_joined_node_declares_its_owner_once_it_has_an_account(context):
     net, node = found(context)
     folder = os.path.join(context.folder, "guest")
     join = ("--data-dir", folder, "join", f"{node.node_id}@{net.addresses[0]}", "--genesis-hash",
-            node.status()["genesis_hash"], "--owner")
+            node.status()["genesis_hash"], "--advertise", "127.0.0.1:9", "--owner")
     refuses(net.cli, [([*join, UNUSABLE], USAGE, "not a valid public key")])
     guest = net.cli(*join, "owner", expect=0).data["node_id"]
     with Daemon(context, folder) as daemon:
         wait_until("the guest is ready", 30, lambda: (daemon.rpc("node.ready") or {}).get("ready"))
         node.cli("validator", "sponsor", guest, "--as", "anna", expect=0)
         wait_until("the owner is declared", 30, lambda: owners(node) == {guest: net.owner})
+    sent = "".join(node.rpc("tx.get", tx=row["tx"])["raw"] for height in range(1, node.height() + 1)
+                   for row in node.rpc("block.get", height=height)["txs"])
+    assert net.owner in sent and b"127.0.0.1".hex() not in sent, "the address is published"
 
 
 def test_an_unsafe_owner_is_refused(context):
