@@ -134,6 +134,13 @@ static bool is_founding(const struct cli *cli, const struct genesis *genesis,
 		clock_span_ms(genesis->time_ms, clock_wall_ms()) < FOUNDING_MS);
 }
 
+static bool has_role_observer(const struct cli *cli)
+{
+	const char *role = cli_option(cli, "role");
+
+	return role && strcmp(role, "observer") == 0;
+}
+
 static enum err configure(struct cli *cli, const struct genesis *genesis,
 			  const struct founders *founders,
 			  const struct public_key *node, struct err_text *text)
@@ -156,7 +163,7 @@ static enum err configure(struct cli *cli, const struct genesis *genesis,
 
 	if (e)
 		return e;
-	if (owner[0] && settings.role && strcmp(settings.role, "observer") == 0)
+	if (owner[0] && has_role_observer(cli))
 		return err_set(
 			text, ERR_USAGE,
 			"a node with --role observer signs nothing, and "
@@ -274,8 +281,8 @@ static enum err check_reachable(const struct cli *cli,
 }
 
 /* Without its entry, nothing verifies a validator's weight and account. A
- * founder whose key the genesis lacks looks like any observer, except that its
- * key is older than this command. */
+ * founder whose key the genesis lacks must not become an observer unnoticed. It
+ * has a key already, or names an owner. */
 static enum err check_own_entry(const struct cli *cli,
 				const struct genesis *genesis,
 				const struct founders *founders,
@@ -290,12 +297,14 @@ static enum err check_own_entry(const struct cli *cli,
 			       "missing from --entries; append the entry that "
 			       "you signed to that file, and run the command "
 			       "again");
-	if (!is_new_key)
-		cli_note(cli,
-			 "warning: neither the entries nor the genesis "
-			 "have this node's key, so it is only an observer; "
-			 "if you signed an entry with it, reject this genesis");
-	return ERR_OK;
+	if ((is_new_key && !cli_option(cli, "owner")) || has_role_observer(cli))
+		return ERR_OK;
+	return err_set(
+		text, ERR_GENESIS,
+		"neither the entries nor the genesis have this node's "
+		"key; a founder uses the --data-dir in which the entry was "
+		"signed, or else rejects this genesis; for an observer, "
+		"add --role observer");
 }
 
 static bool is_genesis_of_node(const char *path)

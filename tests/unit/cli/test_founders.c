@@ -47,7 +47,7 @@ static void sign_entry(struct founder *f, uint8_t seed, const char *chain_id,
 	struct secret_key *key = secret_key_from_seed(bytes);
 
 	assert_int_equal(
-		founder_make(f, chain_id, name, 100, address, key, &text),
+		founder_make(f, chain_id, name, 100, address, NULL, key, &text),
 		ERR_OK);
 	secret_key_free(&key);
 }
