@@ -6,9 +6,11 @@ they computed the same state root."""
 import collections
 import contextlib
 import itertools
+import json
 import os
 import pathlib
 import random
+import re
 import time
 
 import pytest
@@ -17,6 +19,7 @@ from lib import chain_network, decisions, elections, invariants, release, wallet
 from lib.assertions import expect
 from lib.context import Context
 from lib.evm import COIN
+from lib.founders import Founders
 from lib.inputs import save
 from lib.load import Load
 from lib.network import STOP_S, CommandLine, Network, Node, Rpc, RpcError, wait_until
@@ -147,6 +150,23 @@ def test_the_upgrade_proposal_needs_an_upgraded_node(context):
     words = ["proposal", "submit", "--as", "henry_dao", "--action", "upgrade"]
     for done in net.nodes[0].cli(*words, expect=1), Member(net)(*words, expect=1):
         assert "upgrade the node first" in done.data["error"]["message"]
+
+
+def test_the_documented_parameters_give_the_previous_periods(context):
+    """With the options of UPGRADING.md, a new network has the parameters of the previous release."""
+    page = pathlib.Path(context.source, "UPGRADING.md").read_text("utf-8")
+    options = re.findall(r"--param \S+", page)
+    founders = Founders(context, 1)
+    founders.write_entries()
+
+    def genesis(build, *words):
+        path = os.path.join(context.folder, f"genesis-{len(words)}-{build == context.build}")
+        CommandLine(build).cli("genesis", "make", founders.entries, "--accounts", founders.accounts,
+                               "--file", path, *words, expect=0)
+        return json.loads(pathlib.Path(path).read_text("utf-8"))["parameters"]
+    previous = genesis(release.programs(context, release.PREVIOUS))
+    assert genesis(context.build) != previous
+    assert genesis(context.build, *" ".join(options).split()) == previous
 
 
 class SteadyLoad(Load):
