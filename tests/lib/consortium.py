@@ -12,7 +12,7 @@ from lib.network import NEVER_A_HALT_MS, Node, wait_until
 NAMES = ("anna", "ben", "cleo", "dan", "eve")
 STAKE = 100000
 # The only parameter: a step of the test's clock would otherwise count as a halt.
-PARAMS = [f"halt.min_ms={NEVER_A_HALT_MS}"]
+PARAM = f"halt.min_ms={NEVER_A_HALT_MS}"
 
 
 class Consortium(Founders):
@@ -24,12 +24,20 @@ class Consortium(Founders):
         self.establish()
 
     def establish(self):
-        """Found and start the network."""
-        with open(self.accounts, "w") as file:
-            file.write("name,key,stake\n")
-            for name in NAMES:
-                file.write(f"{name},{self.cli('key', 'new', name, expect=0).data['public_key']},{STAKE}\n")
-        self.found(PARAMS)
+        """Found and start the network as found.md does. Founder i has the owner key `owner{i}`."""
+        def new_key(name):
+            return self.cli("key", "new", name, expect=0).data["public_key"]
+
+        genesis = os.path.join(self.folder, "genesis.json")
+        self.write_entries(accounts=[f"{name}={new_key(name)}" for name in NAMES])
+        short_hash = self.cli("genesis", "make", self.entries, "--file", genesis, "--param", PARAM,
+                              expect=0).data["short_hash"]
+        owners = [new_key(f"owner{i}") for i in range(len(NAMES))]
+        for i, owner in enumerate(owners):
+            self.init(i, genesis, short_hash, "--owner", owner)
+        self.start()
+        wait_until("each validator has its owner", 60, lambda: set(owners) == {
+            row["owner"] for row in self.nodes[0].rpc("validator.list")["validators"]})
 
     def join(self, name):
         """Start a new observer, and return it once it is in sync."""

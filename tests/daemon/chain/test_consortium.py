@@ -93,14 +93,12 @@ def test_an_owner_replaces_a_validator_after_chain_prepare(context):
     """`validator replace-key` creates the candidate's account, and links its chain key."""
     net = anchoring(context)
     dead = net.nodes[-1]
-    owner = net.cli("key", "new", "owner", expect=0).data["public_key"]
-    net.at(dead.index, "validator", "declare", "--owner", owner, expect=0)
     dead.kill()
     new = net.join("newcomer")
     signer = prepare(net, new)["signer"]
     adopt(net, new)
-    net.cli("--data-dir", new.folder, "validator", "replace-key", dead.node_id, "--owner", "owner",
-            "--as", NAMES[0], expect=0)
+    net.cli("--data-dir", new.folder, "validator", "replace-key", dead.node_id,
+            "--owner", f"owner{dead.index}", "--as", NAMES[0], expect=0)
     net.wait_validators(net.alive)
     wait_gateway_epoch(net)
     assert signer in [row["address"] for row in new.rpc("chain.members")["members"]]
