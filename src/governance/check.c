@@ -11,6 +11,7 @@
 #include "governance/hidden/proxy_ballots.h"
 #include "governance/meetings/meetings.h"
 #include "governance/members/name_removal.h"
+#include "governance/proposals/early_end.h"
 
 #include <inttypes.h>
 
@@ -483,6 +484,12 @@ static enum err refuse_not_voting(const struct governance *g,
 			text, ERR_NOT_VOTING,
 			"voting on proposal #%u has ended, but reopens "
 			"shortly if the validators cannot read the token",
+			p->number);
+	if (early_end_has_occurred(p))
+		return err_set(
+			text, ERR_NOT_VOTING,
+			"voting on proposal #%u has ended early, because the "
+			"remaining voters could not change the outcome",
 			p->number);
 	return err_set(text, ERR_NOT_VOTING, "voting on proposal #%u has %s",
 		       p->number,

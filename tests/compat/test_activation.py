@@ -240,6 +240,9 @@ def test_network_of_protocol_12_enables_the_early_end(context: Context) -> None:
         "needs_upgrade": False, "needs_protection": False, "remedy": None}
     assert "exposure" not in node.rpc("node.health")
     assert "vote.early_end" not in node.cli("params", expect=0).out
+    assert "until protocol version 13" in node.cli("params", "vote.early_end", expect=3).out
+    assert "vote.early_end" in node.cli("proposal", "submit", "--action", "upgrade", "--dry-run",
+                                        "--as", business.members[0], expect=0).err
 
     def is_ended_by_its_ballots(number: int) -> bool:
         with while_open(net, number):

@@ -220,6 +220,21 @@ static int emit_selected(struct cli *cli, const json_t *list,
 	if (json_array_size(rows) > 0 || !*prefix)
 		return cli_emit(cli, rows, table);
 	json_decref(rows);
+
+	const size_t index = governance_param_find(prefix);
+	struct governance_param_info info;
+
+	if (index < PARAM_COUNT) {
+		governance_param_info(&info, index);
+		return cli_fail_code(cli,
+				     err_set(&text, ERR_USAGE,
+					     "%s is not available until "
+					     "protocol version %" PRIu32
+					     "; `proposal submit --action "
+					     "upgrade` proposes it",
+					     info.name, info.since),
+				     text.text);
+	}
 	return cli_fail_code(cli, action_spec_unknown_parameter(prefix, &text),
 			     text.text);
 }

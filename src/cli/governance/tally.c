@@ -628,8 +628,7 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 		       json_get_number(o, "postponed_to"));
 	} else if (json_get_flag(o, "ended_early") &&
 		   strcmp(json_get_text(o, "state"), "rejected") == 0) {
-		/* "quorum not met" would blame those who had no time to vote.
-		 */
+		/* "quorum not met" would blame voters who had no time. */
 		fputs(": it could no longer pass", stdout);
 	} else if (reason[0]) {
 		fputs(": ", stdout);

@@ -48,7 +48,7 @@ bool gap_affects(struct history_gap gap, const struct proposal *p)
 	if (p->submitted_ms == 0 || p->submitted_ms > gap.from_ms ||
 	    (p->ended_ms > 0 && p->ended_ms <= gap.from_ms))
 		return false;
-	/* An emergency vote whose outcome is settled ends 1 ms later. */
+	/* A vote that ends because it is settled is due 1 ms later. */
 	if (proposal_was_opened(p) && p->voting_end_ms <= later(gap.from_ms, 1))
 		return false;
 	return p->voting_start_ms <= gap.until_ms ||

@@ -26,7 +26,13 @@ static bool has_token(const struct governance *g)
 	return governance_token(g) != NULL;
 }
 
-/* New features are omitted, because they change nothing until they are used. */
+static bool votes_by_stake(const struct governance *g)
+{
+	return !governance_counts_heads(g) && !has_token(g);
+}
+
+/* New features are omitted, because they change nothing until they are used.
+ * The exception is a feature that is the whole content of its version. */
 static const struct {
 	struct upgrade_change change;
 	bool (*concerns)(const struct governance *g); /* NULL: every network */
@@ -86,6 +92,10 @@ static const struct {
 	  "A meeting can elect a named office at any time. With member "
 	  "protection, a second meeting needs no quorum."},
 	 governance_counts_heads},
+	{{"early_end", PROTOCOL_EARLY_END,
+	  "A constitutional proposal can set vote.early_end, with which a vote "
+	  "ends as soon as the remaining voters cannot change its outcome."},
+	 votes_by_stake},
 };
 
 #define CHANGE_COUNT (sizeof(CHANGES) / sizeof(CHANGES[0]))

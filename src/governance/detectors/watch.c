@@ -427,16 +427,25 @@ static size_t detect_closing(const struct governance *g, const struct entry *e,
 	return detect_end(&end, fired);
 }
 
+/* The flag may be cleared by the very block that closes such a vote. */
+static bool ends_settled(const struct governance *g, const struct proposal *p,
+			 const struct governance_params *params)
+{
+	return early_end_is_due(params, p) ||
+	       (rule_applies(g, PROTOCOL_EARLY_END) &&
+		early_end_has_occurred(p));
+}
+
 /* An extension lets members answer an alert, which no further ballot can do
  * once the vote is settled. */
-static bool may_delay(const struct entry *e,
+static bool may_delay(const struct governance *g, const struct entry *e,
 		      const struct governance_params *params,
 		      const struct alert *fired, size_t count)
 {
 	for (size_t i = 0; i < count; i++)
 		if (detector_may_delay(fired[i].kind))
 			return !e->watching.watch->delayed &&
-			       !early_end_is_due(params, &e->p);
+			       !ends_settled(g, &e->p, params);
 	return false;
 }
 
@@ -448,7 +457,7 @@ bool watch_would_delay(const struct governance *g, const struct entry *e,
 	struct alert fired[DETECT_END_MAX];
 
 	copy.watching.watch = &w;
-	return may_delay(&copy, params, fired,
+	return may_delay(g, &copy, params, fired,
 			 detect_closing(g, &copy, params, fired));
 }
 
@@ -458,7 +467,7 @@ bool watch_closing(struct governance *g, struct entry *e)
 	struct alert fired[DETECT_END_MAX];
 	const size_t count = detect_closing(g, e, &g->params, fired);
 	const bool delay =
-		may_delay(e, &g->params, fired, count) && vote_delay(g, e);
+		may_delay(g, e, &g->params, fired, count) && vote_delay(g, e);
 
 	w->delayed |= delay;
 	for (size_t i = 0; i < count; i++) {

@@ -23,17 +23,8 @@ bool early_end_is_due(const struct governance_params *params,
 	       tally_is_settled(&p->tally, &p->rules, &p->total.power);
 }
 
-/* The record does not store why voting ended. Only an early end moves the end
- * before the regular one, but an emergency vote has that rule without the flag.
- * A vote can also be settled while it is extended. */
-bool early_end_has_occurred(const struct governance_params *params,
-			    const struct proposal *p)
+bool early_end_has_occurred(const struct proposal *p)
 {
-	const uint64_t regular_ms =
-		later(p->voting_start_ms, p->rules.voting_ms);
-
-	if (!proposal_was_opened(p) || p->voting_end_ms == regular_ms)
-		return false;
-	return (p->voting_end_ms < regular_ms && p->type != TYPE_EMERGENCY) ||
-	       early_end_is_due(params, p);
+	return proposal_was_opened(p) && p->type != TYPE_EMERGENCY &&
+	       p->voting_end_ms < later(p->voting_start_ms, p->rules.voting_ms);
 }

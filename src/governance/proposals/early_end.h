@@ -1,7 +1,7 @@
 /* The early end of a settled vote, which the parameter vote.early_end enables.
  * SPEC governance 7.
  *
- * These functions only answer questions; prolong.c moves the end. */
+ * These predicates change nothing; prolong.c moves the end. */
 #ifndef BCAI_GOVERNANCE_PROPOSALS_EARLY_END_H
 #define BCAI_GOVERNANCE_PROPOSALS_EARLY_END_H
 
@@ -20,9 +20,9 @@ bool early_end_applies(const struct governance_params *params,
 bool early_end_is_due(const struct governance_params *params,
 		      const struct proposal *p);
 
-/* Whether the voting period was cut short because the vote was settled. It is
- * true from the settling ballot on. */
-bool early_end_has_occurred(const struct governance_params *params,
-			    const struct proposal *p);
+/* Whether the record alone shows that the flag has ended the vote, because the
+ * end precedes the regular one. It cannot show that for an emergency vote,
+ * which ends early without the flag too, or for a vote that was extended. */
+bool early_end_has_occurred(const struct proposal *p);
 
 #endif

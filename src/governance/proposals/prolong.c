@@ -63,21 +63,24 @@ static void end_early(struct governance *g, struct entry *e, uint64_t time_ms)
 }
 
 /* A replaced ballot of the same block time can reopen a settled vote. The end
- * that it had before is not stored, so the vote gets its regular period, and
- * the extension of a late change of outcome. */
+ * that it had before is not stored, so the vote gets the latest end that it can
+ * have had: its regular end, or that of a late change or of an alert. */
 static void end_if_settled(struct governance *g, struct entry *e,
 			   uint64_t time_ms, bool was_ending)
 {
 	const uint64_t soon = later(time_ms, 1);
 	const uint64_t regular_ms =
 		later(e->p.voting_start_ms, e->p.rules.voting_ms);
-	const uint64_t turn_ms = end_after_turn(&e->p, time_ms);
+	const uint64_t extended_ms = e->watching.watch->delayed
+					     ? latest_end(&e->p)
+					     : end_after_turn(&e->p, time_ms);
 
 	if (early_end_is_due(&g->params, &e->p)) {
 		if (e->p.voting_end_ms > soon)
 			set_end(g, e, soon);
 	} else if (was_ending && soon != regular_ms) {
-		prolong_to(g, e, turn_ms > regular_ms ? turn_ms : regular_ms);
+		prolong_to(g, e,
+			   extended_ms > regular_ms ? extended_ms : regular_ms);
 	}
 }
 

@@ -57,8 +57,7 @@ static uint64_t regular_end_ms(uint32_t number)
 
 static bool has_ended_early(uint32_t number)
 {
-	return early_end_has_occurred(governance_params(gov()),
-				      proposal_of(number));
+	return early_end_has_occurred(proposal_of(number));
 }
 
 static void the_settling_ballot_ends_the_vote_with_either_outcome(void **state)
@@ -81,6 +80,7 @@ static void the_settling_ballot_ends_the_vote_with_either_outcome(void **state)
 		club_wait(1);
 		assert_int_equal(proposal_of(n)->state, CASES[i].result);
 		assert_true(has_ended_early(n));
+		assert_gets(8, ballot(n, CHOICE_FOR), ERR_NOT_VOTING);
 	}
 }
 
@@ -195,7 +195,6 @@ static void reopening_does_not_shorten_an_extension(void **state)
 	cast(n, 5, 1, CHOICE_FOR);
 	club_wait(1);
 	assert_int_equal(proposal_of(n)->state, STATE_PASSED);
-	assert_true(has_ended_early(n));
 }
 
 static void a_ballot_in_the_last_millisecond_extends_nothing(void **state)
@@ -247,6 +246,27 @@ static void an_alert_still_extends_an_open_outcome(void **state)
 	(void)state;
 	assert_int_equal(proposal_of(vote_with_a_newcomer(3))->state,
 			 STATE_VOTING);
+}
+
+static void reopening_does_not_shorten_the_extension_by_an_alert(void **state)
+{
+	(void)state;
+	set("detect.history_min", 1);
+	world_start(club);
+	cast(open_vote(0, resolution()), 4, MAJORITY, CHOICE_FOR);
+	club_wait(1);
+
+	const uint32_t n = open_vote(1, resolution());
+
+	club_wait(WEEK_MS - MS_HOUR);
+	cast(n, 0, MAJORITY - 1, CHOICE_FOR);
+	club_wait(proposal_of(n)->voting_end_ms - club->time_ms);
+
+	const uint64_t delayed_ms = proposal_of(n)->voting_end_ms;
+
+	assert_int_equal(proposal_of(n)->state, STATE_VOTING);
+	settle_and_reopen(n, MS_HOUR, CHOICE_AGAINST);
+	assert_true(proposal_of(n)->voting_end_ms >= delayed_ms);
 }
 
 static void a_built_in_office_has_three_days_of_nominations(void **state)
@@ -309,6 +329,7 @@ TEST_SUITE(test_early_end)
 		TEST(a_ballot_in_the_last_millisecond_extends_nothing),
 		TEST(no_alert_extends_a_settled_vote),
 		TEST(an_alert_still_extends_an_open_outcome),
+		TEST(reopening_does_not_shorten_the_extension_by_an_alert),
 		TEST(a_built_in_office_has_three_days_of_nominations),
 		TEST(only_a_constitutional_proposal_sets_the_flag),
 		CLUB_TEST(12, only_a_constitutional_proposal_sets_the_flag,

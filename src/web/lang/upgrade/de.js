@@ -21,6 +21,7 @@ const phrases = {
 	"change.list_votes": "Jedes eingetragene Mitglied stimmt über Beschlüsse und benannte Ämter ab und zählt für deren Quorum, auch wenn die Einladung abgelaufen ist.",
 	"change.waiting_results": "Ein Beschluss oder die Wahl eines benannten Amts kann auf Einsprüche warten. Wer ohne Gegenkandidatur antritt, braucht eine Mehrheit.",
 	"change.meeting_elections": "Eine Versammlung kann ein benanntes Amt jederzeit wählen. Mit Mitgliederschutz braucht eine zweite Versammlung kein Quorum.",
+	"change.early_end": "Ein Satzungsantrag kann festlegen, dass Abstimmungen enden, sobald die übrigen Stimmen das Ergebnis nicht mehr ändern können.",
 	"lockout.expired_invitations": "Abgelaufene Einladungen zählen künftig für das Quorum bei Wahlen benannter Ämter: {count}. Widerrufen Sie zuerst die Einladungen von Personen, die keine Mitglieder sind.",
 	"lockout.quorum": "Keine jüngere Abstimmung hat für „{type}“ das Quorum von {quorum} und ein etwaiges Token-Minimum erreicht; die beste Beteiligung war {turnout}. Ist das unerreichbar, senken Sie es zuerst, denn später braucht das Senken dieselbe Beteiligung.",
 	"lockout.council": "Ehemalige Mitglieder verlieren ihre Sitze, sodass der Notfallrat nur {count} der nötigen {limit} Zustimmungen hat. Ersetzen Sie diese Mitglieder zuerst.",

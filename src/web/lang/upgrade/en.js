@@ -19,6 +19,7 @@ const phrases = {
 	"change.list_votes": "Every listed member votes on resolutions and named offices, and counts in their quorum, even if the invitation has expired.",
 	"change.waiting_results": "A resolution or the election of a named office can wait for appeals. A candidate without a rival needs a majority.",
 	"change.meeting_elections": "A meeting can elect a named office at any time. With member protection, a second meeting needs no quorum.",
+	"change.early_end": "A constitutional proposal can let votes end as soon as the remaining voters cannot change the outcome.",
 	"lockout.expired_invitations": "Expired invitations will count in the quorum of elections to named offices: {count}. First withdraw those of people who are not members.",
 	"lockout.quorum": "No recent vote met the quorum of {quorum} and any token minimum for “{type}”; the best turnout was {turnout}. If that is out of reach, lower it first, because lowering it will later need the same turnout.",
 	"lockout.council": "Former members lose their seats, so the council will have {count} of the {limit} approvals that it needs. Replace those members first.",

@@ -21,6 +21,7 @@ const phrases = {
 	"change.list_votes": "Todo miembro inscrito vota las resoluciones y los cargos con nombre, y cuenta para su cuórum, aunque la invitación haya caducado.",
 	"change.waiting_results": "Una resolución o la elección de un cargo con nombre puede esperar a los recursos. Una candidatura sin rival necesita mayoría.",
 	"change.meeting_elections": "Una asamblea puede elegir un cargo con nombre en cualquier momento. Con la protección de los miembros, una segunda asamblea no necesita cuórum.",
+	"change.early_end": "Una reforma de los estatutos puede hacer que las votaciones terminen en cuanto los votos restantes ya no puedan cambiar el resultado.",
 	"lockout.expired_invitations": "Las invitaciones caducadas contarán para el cuórum de las elecciones de cargos con nombre: {count}. Retire antes las de quienes no son miembros.",
 	"lockout.quorum": "Ninguna votación reciente alcanzó el cuórum de {quorum} y el posible mínimo en tokens de «{type}»; la mejor participación fue de {turnout}. Si es inalcanzable, redúzcalo antes, porque después reducirlo exigirá esa misma participación.",
 	"lockout.council": "Los antiguos miembros pierden sus puestos, así que el consejo tendrá {count} de las {limit} aprobaciones que necesita. Sustitúyalos antes.",

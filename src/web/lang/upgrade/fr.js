@@ -21,6 +21,7 @@ const phrases = {
 	"change.list_votes": "Tout membre inscrit vote sur les résolutions et les fonctions nommées, et compte dans leur quorum, même si l’invitation a expiré.",
 	"change.waiting_results": "Une résolution ou l’élection à une fonction nommée peut attendre les recours. Une candidature sans rivale doit obtenir la majorité.",
 	"change.meeting_elections": "Une assemblée peut pourvoir une fonction nommée à tout moment. Avec la protection des membres, une seconde assemblée n’a pas besoin de quorum.",
+	"change.early_end": "Une modification des statuts peut faire cesser un vote dès que les voix restantes ne peuvent plus changer le résultat.",
 	"lockout.expired_invitations": "Les invitations expirées compteront dans le quorum des élections aux fonctions nommées : {count}. Retirez d’abord celles des personnes qui ne sont pas membres.",
 	"lockout.quorum": "Aucun vote récent n’a atteint le quorum de {quorum} et l’éventuel minimum en jetons pour « {type} » ; la meilleure participation a été de {turnout}. S’il est hors d’atteinte, abaissez-le d’abord, car il faudra ensuite cette même participation pour l’abaisser.",
 	"lockout.council": "Les anciens membres perdent leurs sièges : le conseil aura {count} des {limit} approbations nécessaires. Remplacez-les d’abord.",
