@@ -10,5 +10,7 @@ bool config_owner(const struct config *config, struct public_key *out);
 /* Returns ERR_CONFIG if the setting is neither empty nor such a key. */
 enum err config_check_owner(const struct config *config,
 			    struct err_text *text) MUST_USE;
+/* Empty the value of the setting in a YAML text, and keep everything else. */
+void config_erase_owner(char *yaml);
 
 #endif

@@ -16,6 +16,7 @@
 #include "cli/setup/setup.h"
 #include "cli/validator/key_token.h"
 #include "config/config.h"
+#include "config/config_owner.h"
 #include "config/config_peers.h"
 #include "crypto/key_file.h"
 #include "storage/datadir.h"
@@ -364,6 +365,21 @@ static enum err new_key_passphrase(struct cli *cli,
 	return ERR_OK;
 }
 
+/* Without the backup's keys, the node may be another operator's, and would give
+ * its seat to the backup's owner. An owner that was declared is in the ledger.
+ */
+static char *restored_config(const struct checked_backup *b)
+{
+	const struct bytes original = b->file->about.config;
+	char *yaml = mem_alloc(original.size + 1);
+
+	if (original.size > 0)
+		memcpy(yaml, original.data, original.size);
+	if (b->secrets.size == 0)
+		config_erase_owner(yaml);
+	return yaml;
+}
+
 static enum err unpack(struct cli *cli, const struct restore_order *order,
 		       struct err_text *text)
 {
@@ -371,9 +387,8 @@ static enum err unpack(struct cli *cli, const struct restore_order *order,
 	const char *dir = cli->data_dir;
 	const bool rehearses = wants(cli, "rehearse");
 	char *own_config =
-		rehearses ? rehearsal_config(cli, b->file->about.config) : NULL;
-	const struct bytes config =
-		rehearses ? cli_bytes(own_config) : b->file->about.config;
+		rehearses ? rehearsal_config(cli, b->file->about.config)
+			  : restored_config(b);
 	const struct bytes secrets = rehearses ? cli_bytes(NULL) : b->secrets;
 	const bool needs_key =
 		secrets.size == 0 && !file_is_there(dir, NODE_KEY);
@@ -393,7 +408,8 @@ static enum err unpack(struct cli *cli, const struct restore_order *order,
 		e = file_remove_tree(fill.stage, backup_file_name(BACKUP_PEERS),
 				     text);
 	if (!e)
-		e = unpack_settings(fill.stage, config, secrets, text);
+		e = unpack_settings(fill.stage, cli_bytes(own_config), secrets,
+				    text);
 	if (!e)
 		e = site_files_relink(fill.stage, dir, order->lacks_logo, text);
 	if (!e && needs_key)

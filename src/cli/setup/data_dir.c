@@ -335,8 +335,12 @@ enum err data_dir_begin(struct cli *cli, struct err_text *text)
 	enum err e = file_path(path, cli->data_dir, "genesis.json");
 
 	if (!e && access(path, F_OK) == 0)
-		e = err_set(text, ERR_FILE_EXISTS, "%s already contains a node",
-			    cli->data_dir);
+		e = err_set(text, ERR_FILE_EXISTS,
+			    "%s already contains a node%s", cli->data_dir,
+			    cli_option(cli, "owner")
+				    ? "; to name its owner, start it and run "
+				      "`validator declare --owner`"
+				    : "");
 	if (!e)
 		e = backup_check_restored(cli->data_dir, text);
 	return e ? e : setup_folder(cli->data_dir, text);

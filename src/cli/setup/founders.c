@@ -406,7 +406,9 @@ static enum err check_account(const struct founder *f,
 	    strcmp(a->name, genesis_account_name(genesis, index)) != 0)
 		return err_set(text, ERR_GENESIS,
 			       "%s signed for the account name \"%s\", but the "
-			       "genesis gives its key the name \"%s\"",
+			       "genesis gives its key the name \"%s\"; to have "
+			       "no name "
+			       "there, sign the entry with --account PUBKEY",
 			       f->name, a->name,
 			       genesis_account_name(genesis, index));
 	return ERR_OK;

@@ -141,6 +141,29 @@ static bool has_role_observer(const struct cli *cli)
 	return role && strcmp(role, "observer") == 0;
 }
 
+/* The node keys are in the same files, so one is easily pasted as the owner. */
+static enum err check_owner(const struct cli *cli,
+			    const struct genesis *genesis, const char *owner,
+			    struct err_text *text)
+{
+	struct public_key key;
+
+	if (!hex_decode(key.b, PUBLIC_KEY_BYTES, owner, strlen(owner)))
+		return ERR_OK;
+	if (setup_validator(genesis, &key))
+		return err_set(
+			text, ERR_USAGE,
+			"--owner is the node key of a validator, who could "
+			"then take this node's seat; give the public key "
+			"of your offline owner key");
+	if (has_role_observer(cli))
+		return err_set(
+			text, ERR_USAGE,
+			"a node with --role observer signs nothing, and "
+			"cannot declare an owner; omit one of the two options");
+	return ERR_OK;
+}
+
 static enum err configure(struct cli *cli, const struct genesis *genesis,
 			  const struct founders *founders,
 			  const struct public_key *node, struct err_text *text)
@@ -159,15 +182,12 @@ static enum err configure(struct cli *cli, const struct genesis *genesis,
 		.peers = peers,
 	};
 	int at = 0, count = 0;
-	const enum err e = data_dir_owner(cli, owner, text);
+	enum err e = data_dir_owner(cli, owner, text);
 
+	if (!e)
+		e = check_owner(cli, genesis, owner, text);
 	if (e)
 		return e;
-	if (owner[0] && has_role_observer(cli))
-		return err_set(
-			text, ERR_USAGE,
-			"a node with --role observer signs nothing, and "
-			"cannot declare an owner; omit one of the two options");
 	while (count < CONFIG_BOOTSTRAP_MAX &&
 	       (peers[count] = cli_option_next(cli, "bootstrap", &at)))
 		count++;
@@ -297,14 +317,16 @@ static enum err check_own_entry(const struct cli *cli,
 			       "missing from --entries; append the entry that "
 			       "you signed to that file, and run the command "
 			       "again");
-	if ((is_new_key && !cli_option(cli, "owner")) || has_role_observer(cli))
+	if ((is_new_key && !cli_option(cli, "owner")) ||
+	    has_role_observer(cli) || data_dir_config_sets(cli, "role"))
 		return ERR_OK;
 	return err_set(
 		text, ERR_GENESIS,
-		"neither the entries nor the genesis have this node's "
-		"key; a founder uses the --data-dir in which the entry was "
-		"signed, or else rejects this genesis; for an observer, "
-		"add --role observer");
+		"neither the entries nor the genesis have this node's key; a "
+		"founder uses the --data-dir of the entry, or else rejects "
+		"this genesis; "
+		"an observer adds --role observer, and a later validator uses "
+		"`join`");
 }
 
 static bool is_genesis_of_node(const char *path)

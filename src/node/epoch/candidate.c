@@ -232,8 +232,10 @@ void candidate_look(struct node *n)
 	const bool is_due = is_linked && has_reason_to_declare(n, wanted);
 	/* An elected node gets its seat by any declaration, so its owner must
 	 * wait for the links too. */
-	const bool names_owner =
-		(is_linked || !wanted) && owner_to_declare(n, &p.declare.owner);
+	const bool is_elected = wanted || has_seat(ledger_governance(n->ledger),
+						   secret_key_public(n->key));
+	const bool names_owner = (is_linked || !is_elected) &&
+				 owner_to_declare(n, &p.declare.owner);
 
 	tell_addresses(n);
 	note_hindrance(n, wanted);

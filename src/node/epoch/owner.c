@@ -29,13 +29,19 @@ static bool can_declare(const struct node *n)
 		node_is_validator(n));
 }
 
+/* A node key is online, and another validator's would control two seats. */
+static bool is_node_key(const struct node *n, const struct public_key *key)
+{
+	return public_key_equal(key, secret_key_public(n->key)) ||
+	       electorate_find(&n->voters, key) >= 0;
+}
+
 bool owner_to_declare(const struct node *n, struct public_key *out)
 {
 	struct public_key owner;
 
 	if (!n->config->owner[0] || declared_owner(n) || !can_declare(n) ||
-	    !config_owner(n->config, &owner) ||
-	    public_key_equal(&owner, secret_key_public(n->key)))
+	    !config_owner(n->config, &owner) || is_node_key(n, &owner))
 		return false;
 	*out = owner;
 	return true;
@@ -59,11 +65,11 @@ bool owner_explain_conflict(const struct node *n, char out[ERR_TEXT_BYTES])
 			       hex);
 		return true;
 	}
-	if (!public_key_equal(&owner, secret_key_public(n->key)))
+	if (declared || !is_node_key(n, &owner))
 		return false;
 	(void)snprintf(
 		out, ERR_TEXT_BYTES,
-		"the setting owner is the node key itself, which "
-		"protects nothing; set it to an offline key and restart");
+		"the setting owner is a node key, so it is not declared; "
+		"set it to an offline key and restart");
 	return true;
 }

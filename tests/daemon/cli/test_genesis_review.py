@@ -160,7 +160,7 @@ def test_init_needs_the_own_entry(context):
     genesis["validators"][0]["key"] = new_key()
     expect_in("No entry was given for 1 validator", net.text(genesis, others))
     refuses(functools.partial(net.at, 0), [(words(others), CHECK_FAILED, "rejects this genesis")])
-    expect_in("signed", net.cli("--data-dir", f"{net.folder}/mistyped", *words(others), "--owner",
+    expect_in("--data-dir", net.cli("--data-dir", f"{net.folder}/mistyped", *words(others), "--owner",
                                 new_key(), expect=CHECK_FAILED).out)
     net.at(0, *words(others), "--role", "observer", expect=0)
 

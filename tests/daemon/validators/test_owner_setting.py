@@ -95,3 +95,40 @@ def test_an_unsafe_owner_is_refused(context):
     expect_in("already sets another owner", join.data["error"]["message"])
     config.write_text(config.read_text("utf-8").replace(owner, UNUSABLE), "utf-8")
     expect_in("not a valid public key", net.at(0, "config", "check").out)
+
+
+def test_another_validator_is_never_the_owner(context):
+    """`init` refuses its node key, and a node does not declare it from the setting."""
+    net = Founders(context, 2)
+    genesis = os.path.join(net.folder, "genesis.json")
+    net.write_entries()
+    short_hash = net.make_genesis(genesis)["short_hash"]
+    other = net.at(1, "key", "show", "node", expect=0).data["public_key"]
+    expect_in("node key of a validator",
+              net.init(0, genesis, short_hash, "--owner", other, expect=USAGE).out)
+    net.init(0, genesis, short_hash)
+    owner = new_key(net, "owner")
+    expect_in("validator declare --owner", net.init(0, genesis, short_hash, "--owner", owner, expect=None).out)
+    net.init(1, genesis, short_hash, "--owner", owner)
+    with pathlib.Path(net.folders[0], "config.yaml").open("a", encoding="utf-8") as file:
+        file.write(f"owner: {other}\n")
+    net.start()
+    first, second = net.nodes
+    wait_until("the other node has its owner", 30, lambda: owners(first))
+    expect_in("is a node key", owner_rows(first)[0]["text"])
+    assert owners(first) == {second.node_id: owner}
+
+
+@pytest.mark.parametrize("spelling", ["owner: {}", "# owner\nowner: '{}'  # offline"])
+def test_a_restore_without_the_keys_has_no_owner(context, spelling):
+    """Another operator who restores the backup would give its seat to the backup's owner."""
+    net, node = found(context)
+    node.stop()
+    config = pathlib.Path(net.folders[0], "config.yaml")
+    original = f"{config.read_text('utf-8')}{spelling.format(net.owner)}\nworkers: 1\n"
+    config.write_text(original, "utf-8")
+    backup, folder = os.path.join(net.folder, "backup"), os.path.join(net.folder, "restored")
+    net.at(0, "backup", "create", backup, "--without-keys", expect=0)
+    net.cli("--data-dir", folder, "restore", backup, expect=0)
+    assert pathlib.Path(folder, "config.yaml").read_text("utf-8") == original.replace(net.owner, "")
+    net.cli("--data-dir", folder, "config", "check", expect=0)
