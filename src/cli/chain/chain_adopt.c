@@ -192,15 +192,6 @@ static enum err check_network(struct adoption *a)
 	return ERR_OK;
 }
 
-/* A handover rescues funds, so the successor's rules must not block it. */
-static bool was_handed_over(const struct adoption *a)
-{
-	const struct chain_binding *binding = &a->state.binding;
-
-	return binding->nonce > 0 || binding->first_total > 0 ||
-	       binding->first_sequence > 0;
-}
-
 /* The genesis describes the stake only until the network has used a vault. */
 static void check_stake(struct adoption *a)
 {
@@ -294,7 +285,7 @@ static enum err adopt(struct adoption *a)
 	if (!e)
 		e = read_policy(a);
 	if (!e && onboarding_begins_deposits(&a->node, &a->spec) &&
-	    !was_handed_over(a)) {
+	    !onboarding_was_handed_over(&a->state.binding)) {
 		deposit_rules_read(&a->rules, a->cli, true);
 		e = deposit_rules_check(&a->rules,
 					"have a closed vault deployed with "

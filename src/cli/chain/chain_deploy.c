@@ -190,6 +190,18 @@ static enum err check_voting_rules(struct deploy *d)
 	return ERR_OK;
 }
 
+/* The rules may have changed since this payer deployed the contracts. */
+static enum err check_found_vault(struct deploy *d)
+{
+	if (!onboarding_begins_deposits(&d->node, &d->spec) ||
+	    onboarding_was_handed_over(&d->spec.binding))
+		return ERR_OK;
+	deposit_rules_read(&d->rules, d->cli, true);
+	return deposit_rules_check(&d->rules,
+				   "deploy a closed vault with another payer",
+				   &d->text);
+}
+
 static enum err check_safeguards(struct deploy *d)
 {
 	const struct chain_terms *t = &d->spec.terms;
@@ -364,6 +376,8 @@ static enum err plan(struct deploy *d)
 		return e;
 	if (!evm_address_is_zero(&d->made.contracts.gateway)) {
 		e = read_back(d);
+		if (!e)
+			e = check_found_vault(d);
 		if (!e)
 			e = take_backing(d);
 		if (!e && d->cli->dry_run)

@@ -131,6 +131,12 @@ bool onboarding_is_test_chain(uint64_t chain)
 	return chain == 1337 || chain == 31337 || chain == 31338;
 }
 
+bool onboarding_was_handed_over(const struct chain_binding *binding)
+{
+	return binding->nonce > 0 || binding->first_total > 0 ||
+	       binding->first_sequence > 0;
+}
+
 bool onboarding_begins_deposits(const struct onboarding *o,
 				const struct deploy_spec *spec)
 {

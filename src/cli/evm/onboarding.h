@@ -56,6 +56,9 @@ enum err onboarding_open(struct onboarding *o, struct deploy_spec *spec,
  */
 bool onboarding_begins_deposits(const struct onboarding *o,
 				const struct deploy_spec *spec);
+/* Whether a deployed gateway came from another network. A handover rescues
+ * funds, so the successor's rules must not block it. */
+bool onboarding_was_handed_over(const struct chain_binding *binding);
 /* Set spec->backing from the genesis of spec->binding.network. It remains 0 if
  * that genesis is unavailable. */
 void onboarding_take_backing(struct deploy_spec *spec, const struct cli *cli);

@@ -128,6 +128,10 @@ def test_the_printed_proposals_lead_to_an_open_vault(context):
                     "--config", f"{context.folder}/blind.yaml", expect=0).data
     adopt = f"bcai-gov chain adopt --gateway {blind['contracts']['gateway']} --endpoint {net.chain.url}"
     assert printed_proposals(other.run(adopt, code=USAGE)) == proposals
+    found = net.cli("--data-dir", node.folder, "chain", "deploy", "--endpoint", net.chain.url, "--payer",
+                    "faucet", "--members", signers, "--no-safeguards", expect=USAGE)
+    expect_in("with another payer", found.out)
+    assert printed_proposals(found.err) == proposals
 
     numbers = [proposal_number(net.members.run(f"{command} --as anna")) for command in proposals]
     for number in numbers:
