@@ -215,9 +215,10 @@ static void show_quorum(const json_t *s)
 		puts("quorum    unknown");
 	else
 		printf("quorum    %s: validators with weight %s of %s are "
-		       "online\n",
+		       "%s\n",
 		       json_is_true(reported) ? "reachable" : "NOT reachable",
-		       show_count(online), show_count(total));
+		       show_count(online), show_count(total),
+		       json_is_true(reported) ? "online" : "voting");
 }
 
 static void show_status(struct cli *cli, const json_t *s)

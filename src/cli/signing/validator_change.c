@@ -118,6 +118,10 @@ void validator_change_show(FILE *out, const json_t *o)
 		if (json_get_number(named, "weight") == 0 &&
 		    json_get_number(named, "pending_weight") > 0)
 			tell_newcomer(out, o, named);
+		else if (json_get_number(named, "weight") > 0 &&
+			 json_get_number(named, "pending_weight") == 0)
+			fprintf(out, "%-*s%s leaves the set\n", INDENT, "",
+				show_node(named, "node_id"));
 	}
 	if (wait_of(o))
 		fprintf(out, "%-*s%s\n", INDENT, "", wait_of(o));

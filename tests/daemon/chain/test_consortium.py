@@ -9,6 +9,7 @@ from lib.chain_network import wait_anchored, wait_status
 from lib.community import CHAIN_ID
 from lib.consortium import NAMES, Consortium
 from lib.evm import COIN
+from lib.output import for_people, label
 from lib.providers import configure
 from lib.validators import epoch_of
 
@@ -75,6 +76,7 @@ def test_four_founders_replace_a_dead_validator_in_a_day(context):
     number = first.cli("proposal", "submit", "--as", NAMES[0], "--title", "Replace a validator",
                        "--action", f"validators add {new.node_id} 100",
                        "--action", f"validators remove {dead.node_id}", expect=0).data["proposal"]
+    expect_in(f"{label(dead)} leaves the set", for_people(first, "proposal", "show", str(number)))
     net.pass_proposal(number, NAMES[:4])
     net.wait_validators(net.alive)
     wait_gateway_epoch(net)
