@@ -97,6 +97,11 @@ static enum err check_params(const struct deposit_rules *rules,
 		 params->value[PARAM_STAKE_MATURITY_MS] == 0)
 		risk = "votes end early and new stake counts immediately, so a "
 		       "depositor could decide before others can react";
+	/* Only one of the two proposals of the remedy has passed. */
+	else if (rules->changed_ms[PARAM_VOTE_EARLY_END] > 0 &&
+		 params->value[PARAM_STAKE_MATURITY_MS] == 0)
+		risk = "the early end of votes is off, but new stake still "
+		       "counts immediately";
 	if (risk)
 		return err_set(text, ERR_USAGE,
 			       "%s; %s, found the network with --preset "
@@ -175,17 +180,18 @@ static void choose_targets(struct governance_params *out,
 			   const struct deposit_rules *rules)
 {
 	const struct governance_params *next = &rules->next;
+	const bool is_fast = early_end_is_enabled(next) ||
+			     next->value[PARAM_STAKE_MATURITY_MS] == 0;
 	struct governance_params defaults;
 
 	*out = *next;
 	governance_params_default(&defaults);
-	if (early_end_is_enabled(next) ||
-	    next->value[PARAM_STAKE_MATURITY_MS] == 0)
+	if (is_fast)
 		restore_protections(out, &defaults);
 	for (uint32_t type = 1; type <= PROPOSAL_TYPES; type++) {
 		const size_t quorum = index_of(type, PARAM_TYPE_QUORUM_BP);
 
-		if (needs_majority(next) &&
+		if ((is_fast || needs_majority(next)) &&
 		    next->value[quorum] >= PRESET_MAJORITY_BP)
 			out->value[quorum] = defaults.value[quorum];
 		if (is_quadratic(rules, next, type))

@@ -133,14 +133,18 @@ def test_the_printed_proposals_lead_to_an_open_vault(context):
     expect_in("with another payer", found.out)
     assert printed_proposals(found.err) == proposals
 
-    numbers = [proposal_number(net.members.run(f"{command} --as anna")) for command in proposals]
-    for number in numbers:
+    def enact(command):
+        number = proposal_number(net.members.run(f"{command} --as anna"))
         net.wait_state(number, "voting")
         node.cli("vote", str(number), "for", "--as", "anna", expect=0)
         net.wait_state(number, "queued")
-    net.later(DAY_S + 1)
-    for number in numbers:
+        net.later(DAY_S + 1)
         net.wait_executed(number)
+
+    # The flag is cleared only with the next governance epoch, so the second vote ends early too.
+    enact(proposals[1])
+    assert printed_proposals(other.run(adopt, code=USAGE)) == proposals[:1]
+    enact(proposals[0])
     for pending in (step.run(deployer, "chain deploy", "--yes", code=USAGE,
                              without="--limit stake=5000tokens --dry-run"), other.run(adopt, code=USAGE)):
         expect_in("repeat this command after", pending)
