@@ -12,7 +12,6 @@ from lib.procedure import Page, Party
 
 pytestmark = pytest.mark.slow
 
-REGISTRARS = NAMES[:3]
 TOKEN = 10 ** 6
 
 
@@ -54,6 +53,7 @@ def test_admit_an_organisation(context):
         for name in NAMES:
             step.run(net.founder, "stake transfer", ACCOUNT=account, KEY=name)
         step.run(net.founder, "members name")
+        assert step.run(net.founder, "voter list").count("83,334") == len(NAMES)
     net.wait_validators(net.nodes)
     assert not net.is_settled_by(*NAMES[:3])
     assert net.is_settled_by("fay", *NAMES[:3])
@@ -64,13 +64,13 @@ def test_expel_an_organisation(context):
     net = Organisations(context)
     *others, expelled = net.nodes
     with net.page.section("Expel an organisation") as step, net.page.section("Appoint registrars") as registrars:
-        net.decide(step, "Expel", NAMES[:4], "--action", f"registrars threshold=3 {','.join(REGISTRARS)}",
+        net.decide(step, "Expel", NAMES[:4], "--action", f"registrars threshold=4 {','.join(NAMES[:4])}",
                    NODE=expelled.node_id)
         registrars.skip('proposal submit --as $KEY --title "Appoint')
         net.wait_validators(others)
         expelled.stop()
         step.run(net.founder, "members exclude")
-        for name in REGISTRARS[1:]:
+        for name in NAMES[1:4]:
             step.run(net.founder, "members approve", ACT=1, KEY=name)
         assert voting_stake(net) == 5 * STAKE
         net.later(14 * DAY_S + 1)
@@ -96,10 +96,10 @@ def test_replace_a_lost_account_key(context):
     os.remove(os.path.join(net.keys, "dan.key"))
     others = [name for name in NAMES if name != "dan"]
     with net.page.section("Replace a lost account key") as step, net.page.section("Appoint registrars") as registrars:
-        net.decide(registrars, "Appoint", others)
+        net.decide(registrars, "Appoint", others, OTHERS=",".join(others))
         output = step.run(net.founder, "members recover dan")
         request = re.search(r"\S{100,}", output)[0]
-        for name in REGISTRARS:
+        for name in others:
             step.run(net.founder, "members recover $REQUEST", REQUEST=request, KEY=name)
         net.later(3 * DAY_S + 1)
         net.remove_registrars(registrars, others)
