@@ -163,14 +163,12 @@ static void explain_no_quorum(char *out, const struct diagnosis *d)
 	const bool await_others =
 		present > d->result.online_weight && present < quorum;
 
-	diagnosis_append(out,
-			 "no quorum: validators with weight %" PRIu64
-			 " of %" PRIu64 " are %s, but %" PRIu64 " is needed",
-			 await_others ? present : d->result.online_weight,
-			 voters->total,
-			 await_others ? "voting or waiting for peers"
-				      : "reachable and voting",
-			 quorum);
+	diagnosis_append(
+		out,
+		"no quorum: validators with weight %" PRIu64 " of %" PRIu64
+		" are %s, but %" PRIu64 " is needed",
+		await_others ? present : d->result.online_weight, voters->total,
+		await_others ? "reachable" : "reachable and voting", quorum);
 	name_absent(out, d, await_others ? ABSENCE_RECALLING : ABSENCE_NONE);
 }
 

@@ -44,7 +44,7 @@ def test_founders_are_named(context):
     net.nodes = []
     for i in range(3):
         start(i)
-    head = "no quorum: validators with weight 300 of 500 are voting or waiting for peers, but 334 is needed"
+    head = "no quorum: validators with weight 300 of 500 are reachable, but 334 is needed"
     wait_until("the two missing founders are named", 60, lambda: sorted(
         net.nodes[0].status()["problem"].split("; ")) == [
             f"{labels[3]} is not connected", f"{labels[4]} is not connected", head])
