@@ -5,13 +5,15 @@
 
 #define WEIGHT 100u
 
-/* The ballot of the probe account decides a vote on validators. */
+/* The ballot of the probe account decides a vote on validators. The tests time
+ * their faults by its planned end. */
 static void start_with_short_votes(void)
 {
 	plan();
 	for (unsigned i = 0; i < FOUNDERS; i++)
 		world.genesis.validators[i].weight = WEIGHT;
 	world.genesis.accounts[world.genesis.account_count - 1].stake *= 1000;
+	world_set("vote.early_end", 0);
 	world_set("constitutional.delay_ms", 0);
 	world_set("constitutional.voting_ms", 3000);
 	world_set("constitutional.timelock_ms", 0);
