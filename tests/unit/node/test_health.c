@@ -116,8 +116,7 @@ static void tolerance_and_a_lost_quorum_are_explained(void **state)
 	expect(s, "validators", true,
 	       "4 in the set, 0 online, which is not a quorum");
 	expect(s, "quorum", false,
-	       "no quorum: validators with weight 1 of 4 are voting or waiting "
-	       "for peers");
+	       "no quorum: validators with weight 1 of 4 are reachable, but");
 	expect(s, "storage", true, "(limit: 256 MiB)");
 	scene_free(s);
 }
