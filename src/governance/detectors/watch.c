@@ -427,15 +427,6 @@ static size_t detect_closing(const struct governance *g, const struct entry *e,
 	return detect_end(&end, fired);
 }
 
-/* The flag may be cleared by the very block that closes such a vote. */
-static bool ends_settled(const struct governance *g, const struct proposal *p,
-			 const struct governance_params *params)
-{
-	return early_end_is_due(params, p) ||
-	       (rule_applies(g, PROTOCOL_EARLY_END) &&
-		early_end_has_occurred(p));
-}
-
 /* An extension lets members answer an alert, which no further ballot can do
  * once the vote is settled. */
 static bool may_delay(const struct governance *g, const struct entry *e,
@@ -445,7 +436,7 @@ static bool may_delay(const struct governance *g, const struct entry *e,
 	for (size_t i = 0; i < count; i++)
 		if (detector_may_delay(fired[i].kind))
 			return !e->watching.watch->delayed &&
-			       !ends_settled(g, &e->p, params);
+			       !early_end_closes(g, params, &e->p);
 	return false;
 }
 

@@ -28,3 +28,12 @@ bool early_end_has_occurred(const struct proposal *p)
 	return proposal_was_opened(p) && p->type != TYPE_EMERGENCY &&
 	       p->voting_end_ms < later(p->voting_start_ms, p->rules.voting_ms);
 }
+
+bool early_end_closes(const struct governance *g,
+		      const struct governance_params *params,
+		      const struct proposal *p)
+{
+	return early_end_is_due(params, p) ||
+	       (rule_applies(g, PROTOCOL_EARLY_END) &&
+		early_end_has_occurred(p));
+}

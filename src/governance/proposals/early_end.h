@@ -8,6 +8,8 @@
 #include "governance/params.h"
 #include "governance/proposals/proposal.h"
 
+struct governance;
+
 /* Whether the flag is set and has an effect on this kind of network. */
 bool early_end_is_enabled(const struct governance_params *params);
 
@@ -24,5 +26,11 @@ bool early_end_is_due(const struct governance_params *params,
  * end precedes the regular one. It cannot show that for an emergency vote,
  * which ends early without the flag too, or for a vote that was extended. */
 bool early_end_has_occurred(const struct proposal *p);
+
+/* Whether a vote that is being closed counts as settled. The flag can have been
+ * cleared earlier in the same block. */
+bool early_end_closes(const struct governance *g,
+		      const struct governance_params *params,
+		      const struct proposal *p);
 
 #endif

@@ -299,7 +299,7 @@ static void reject(struct governance *g, struct entry *e,
 {
 	/* After an early end, supporters may not have had time to vote. */
 	const struct tally best =
-		early_end_is_due(&g->params, &e->p)
+		early_end_closes(g, &g->params, &e->p)
 			? tally_if_rest_chose(&e->p.tally, &e->p.total.power,
 					      CHOICE_FOR)
 			: tally_at_best(&e->p.tally);

@@ -101,6 +101,33 @@ static void the_timelock_still_applies(void **state)
 }
 
 /* Everybody votes for the proposal, and it must still run its full period. */
+static void clearing_the_flag_forfeits_no_deposit(void **state)
+{
+	(void)state;
+	set("proposal.deposit", 1000 * TOKEN);
+	set("epoch.length_ms", 3 * MS_DAY);
+	set("standard.quorum_bp", 9000);
+	set("standard.approval_bp", 9000);
+	world_start(club);
+
+	const uint32_t clearing = open_vote(
+		0, set_parameter(TYPE_CONSTITUTIONAL, "vote.early_end", 0));
+	const uint32_t n = open_vote(1, resolution());
+
+	cast(clearing, 0, 7, CHOICE_FOR);
+	club_wait(1);
+	club_wait(MS_DAY);
+	/* The change takes effect with the next governance epoch. */
+	club_begin(START_MS + (3 * MS_DAY) - 1 - club->time_ms);
+	assert_int_equal(club_apply(2, ballot(n, CHOICE_AGAINST)), ERR_OK);
+	assert_int_equal(club_apply(3, ballot(n, CHOICE_AGAINST)), ERR_OK);
+	club_end();
+	club_wait(1);
+	assert_false(early_end_is_enabled(governance_params(gov())));
+	assert_int_equal(proposal_of(n)->state, STATE_REJECTED);
+	assert_int_equal(proposal_of(n)->burnt, 0);
+}
+
 static void assert_runs_in_full(struct payload proposal)
 {
 	const uint32_t n = open_vote(0, proposal);
@@ -320,6 +347,7 @@ TEST_SUITE(test_early_end)
 	const struct CMUnitTest tests[] = {
 		TEST(the_settling_ballot_ends_the_vote_with_either_outcome),
 		TEST(the_timelock_still_applies),
+		TEST(clearing_the_flag_forfeits_no_deposit),
 		TEST(a_vote_without_the_flag_runs_in_full),
 		TEST(a_chosen_end_stays),
 		TEST(the_flag_has_no_effect_with_one_vote_per_member),
