@@ -10,15 +10,15 @@
 bool config_owner(const struct config *config, struct public_key *out)
 {
 	return hex_decode(out->b, PUBLIC_KEY_BYTES, config->owner,
-			  strlen(config->owner)) &&
-	       public_key_is_usable(out);
+			  strlen(config->owner));
 }
 
 enum err config_check_owner(const struct config *config, struct err_text *text)
 {
 	struct public_key owner;
 
-	if (!config->owner[0] || config_owner(config, &owner))
+	if (!config->owner[0] ||
+	    (config_owner(config, &owner) && public_key_is_usable(&owner)))
 		return ERR_OK;
 	return err_set(
 		text, ERR_CONFIG,

@@ -5,9 +5,9 @@
 #include "config/config.h"
 #include "crypto/sign.h"
 
-/* Returns false unless the setting is a usable public key. */
+/* Returns false if the setting is empty. Loading has checked the key. */
 bool config_owner(const struct config *config, struct public_key *out);
-/* Returns ERR_CONFIG if the setting is neither empty nor such a key. */
+/* Returns ERR_CONFIG if the setting is neither empty nor a usable key. */
 enum err config_check_owner(const struct config *config,
 			    struct err_text *text) MUST_USE;
 /* Empty the value of the setting in a YAML text, and keep everything else. */
