@@ -1,5 +1,6 @@
 """A wall clock that a test can move, for nodes and commands."""
 
+import contextlib
 import os
 import struct
 
@@ -34,3 +35,13 @@ class Clock:
         """Set the kernel's apparent state of synchronisation (default: SYNCHRONISED)."""
         with open(self.path, "r+b") as file:
             os.pwrite(file.fileno(), struct.pack("=q", state), 8)
+
+    @contextlib.contextmanager
+    def timers_stopped(self):
+        """Stop the monotonic clock, so that no timer expires however slow the machine is."""
+        with open(self.path, "r+b") as file:
+            os.pwrite(file.fileno(), struct.pack("=q", 1), 16)
+            try:
+                yield
+            finally:
+                os.pwrite(file.fileno(), struct.pack("=q", 0), 16)

@@ -1,8 +1,10 @@
 /* For LD_PRELOAD: the clock of the day, moved by as many milliseconds as the
  * first eight bytes of the file named by BCAI_CLOCK_FILE say, at any time.
- * The next eight bytes select the result of adjtimex(); see lib/clock.py. */
+ * The next eight bytes select the result of adjtimex(), and the third eight
+ * stop the monotonic clock; see lib/clock.py. */
 #include <errno.h>
 #include <fcntl.h>
+#include <stdatomic.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -22,10 +24,27 @@ __attribute__((constructor)) static void look_up(void)
 
 	if (fd < 0)
 		return;
-	map = mmap(NULL, 2 * sizeof(*moved_ms), PROT_READ, MAP_SHARED, fd, 0);
+	map = mmap(NULL, 3 * sizeof(*moved_ms), PROT_READ, MAP_SHARED, fd, 0);
 	if (map != MAP_FAILED)
 		moved_ms = map;
 	close(fd);
+}
+
+/* A stopped clock shows the latest time that any thread has read. */
+static void stop_if_requested(struct timespec *now)
+{
+	static _Atomic int64_t latest_ns;
+	const int64_t now_ns = (now->tv_sec * 1000000000) + now->tv_nsec;
+	int64_t seen_ns = latest_ns;
+
+	if (moved_ms && moved_ms[2] && seen_ns > 0) {
+		now->tv_sec = seen_ns / 1000000000;
+		now->tv_nsec = seen_ns % 1000000000;
+		return;
+	}
+	while (seen_ns < now_ns &&
+	       !atomic_compare_exchange_weak(&latest_ns, &seen_ns, now_ns))
+		;
 }
 
 int clock_gettime(clockid_t clock, struct timespec *out)
@@ -33,6 +52,8 @@ int clock_gettime(clockid_t clock, struct timespec *out)
 	int failed = (int)syscall(SYS_clock_gettime, clock, out);
 	int64_t ms = moved_ms ? *moved_ms : 0;
 
+	if (!failed && clock == CLOCK_MONOTONIC)
+		stop_if_requested(out);
 	if (failed || ms == 0 ||
 	    (clock != CLOCK_REALTIME && clock != CLOCK_REALTIME_COARSE))
 		return failed;
