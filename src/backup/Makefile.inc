@@ -4,6 +4,7 @@ libbackup_a_SOURCES = \
 	src/backup/encrypted.c src/backup/encrypted.h \
 	src/backup/file.c src/backup/file.h \
 	src/backup/format.c src/backup/format.h \
+	src/backup/later.c src/backup/later.h \
 	src/backup/name.c src/backup/name.h \
 	src/backup/output.c src/backup/output.h \
 	src/backup/pages.c src/backup/pages.h \

@@ -43,6 +43,15 @@ void backup_name_begin(char out[BACKUP_NAME_BYTES], const struct hash *genesis,
 		 (unsigned)(time_ms % 1000));
 }
 
+bool backup_name_precedes(const char *file, const struct hash *genesis,
+			  uint64_t time_ms)
+{
+	char limit[BACKUP_NAME_BYTES];
+
+	backup_name_begin(limit, genesis, time_ms);
+	return strcmp(file, limit) < 0;
+}
+
 bool backup_name_complete(char *path, size_t size,
 			  const struct public_key *node, uint64_t height,
 			  const struct hash *block)

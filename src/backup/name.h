@@ -32,6 +32,9 @@ bool backup_name_complete(char *path, size_t size,
 			  const struct hash *block) MUST_USE;
 /* Returns false unless the path ends with a name of either form. */
 bool backup_name_parse(struct backup_name *out, const char *path) MUST_USE;
+/* Whether a file of this network is dated before that time. */
+bool backup_name_precedes(const char *file, const struct hash *genesis,
+			  uint64_t time_ms);
 /* Whether a part of a name abbreviates this hash or key. */
 bool backup_id_matches(const char *id, const uint8_t *bytes);
 

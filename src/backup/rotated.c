@@ -2,6 +2,7 @@
 
 #include "backup/file.h"
 #include "backup/name.h"
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/files.h"
 
@@ -87,7 +88,7 @@ bool backup_lacks_keys(const char *path)
 	return start.is_backup && !start.has_keys;
 }
 
-static DIR *open_backups(const char *data_dir)
+char *backup_rotation_dir(const char *data_dir)
 {
 	char path[FILE_PATH_BYTES];
 	uint8_t *data = NULL;
@@ -97,36 +98,34 @@ static DIR *open_backups(const char *data_dir)
 	    file_read(&data, &size, path, STATE_BYTES_MAX, NULL))
 		return NULL;
 
-	json_t *state = json_loadb((const char *)data, size, 0, NULL);
-	const char *name = json_string_value(json_object_get(state, "dir"));
-	DIR *dir = name ? opendir(name) : NULL;
+	json_auto_t *state = json_loadb((const char *)data, size, 0, NULL);
+	const char *dir = json_string_value(json_object_get(state, "dir"));
 
-	json_decref(state);
 	free(data);
-	return dir;
+	return dir && dir[0] ? mem_copy(dir, strlen(dir) + 1) : NULL;
 }
 
-uint64_t backup_rotated_height(const char *data_dir, const struct hash *genesis,
-			       const struct public_key *node, uint64_t after_ms)
+bool backup_was_rotated_since(const char *path, const struct hash *genesis,
+			      const struct public_key *node, uint64_t after_ms)
 {
-	DIR *dir = open_backups(data_dir);
-	uint64_t height = 0;
+	DIR *dir = opendir(path);
+	bool is_found = false;
 
 	if (!dir)
-		return 0;
-	for (struct dirent *f = readdir(dir); f; f = readdir(dir)) {
+		return false;
+	for (struct dirent *f = readdir(dir); f && !is_found;
+	     f = readdir(dir)) {
 		if (!backup_has_rotated_name(f->d_name))
 			continue;
 
 		const struct backup_about a =
 			read_start(dirfd(dir), f->d_name).about;
 
-		if (a.height > height && a.made_ms > after_ms &&
-		    a.made_ms <= clock_wall_ms() &&
-		    hash_equal(&a.genesis, genesis) &&
-		    public_key_equal(&a.node, node))
-			height = a.height;
+		is_found = a.height > 0 && a.made_ms > after_ms &&
+			   a.made_ms <= clock_wall_ms() &&
+			   hash_equal(&a.genesis, genesis) &&
+			   public_key_equal(&a.node, node);
 	}
 	closedir(dir);
-	return height;
+	return is_found;
 }

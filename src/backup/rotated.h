@@ -1,5 +1,5 @@
-/* The files of `backup rotate`: what they contain, and whether they show that a
- * data directory is an old copy. */
+/* The files of `backup rotate`. Their directory may be on a mount that hangs,
+ * so the daemon reads it only through shell.h. */
 #ifndef BCAI_BACKUP_ROTATED_H
 #define BCAI_BACKUP_ROTATED_H
 
@@ -14,11 +14,13 @@ bool backup_has_rotated_name(const char *path);
 bool backup_has_keys(const char *dir, const char *name);
 /* Like the opposite, but false for a file that is not a backup. */
 bool backup_lacks_keys(const char *path);
-/* The greatest height among this node's rotated backups that were made between
- * `after_ms` and now, or 0. Reads only the start of each file. */
-uint64_t backup_rotated_height(const char *data_dir, const struct hash *genesis,
-			       const struct public_key *node,
-			       uint64_t after_ms);
+/* The directory of the last run, or NULL. Does not access that directory. The
+ * caller frees the result. */
+char *backup_rotation_dir(const char *data_dir);
+/* Whether the directory has a backup that this node made between `after_ms` and
+ * now. Reads only the start of each file. */
+bool backup_was_rotated_since(const char *path, const struct hash *genesis,
+			      const struct public_key *node, uint64_t after_ms);
 
 /* Keep the existing backups and their copies apart from all later backups. The
  * series is identified by the time of genesis.json, which a restore also sets.

@@ -1,17 +1,36 @@
 #include "backup/shell.h"
 
+#include "backup/format.h"
+#include "backup/name.h"
 #include "backup/redact.h"
 #include "backup/rotated.h"
 #include "base/arena.h"
-#include "governance/prose.h"
 #include "base/text.h"
 #include "crypto/passphrase.h"
+#include "governance/prose.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #define OUTPUT_BYTES_MAX (4U << 20)
+
+/* The first frame of a backup, up to the height in its metadata. */
+#define START_NODE   (BACKUP_FRAME_BYTES + HASH_BYTES)
+#define START_HEIGHT (START_NODE + PUBLIC_KEY_BYTES + sizeof(uint64_t))
+#define START_BYTES  (START_HEIGHT + sizeof(uint64_t))
+_Static_assert(START_BYTES == 89, "BACKUP_LIST_DIRECTORY prints these bytes");
+
+/* A name of an earlier release is followed by those bytes in hex. They come
+ * after the first zero byte, which ends the text header. */
+const char BACKUP_LIST_DIRECTORY[] =
+	"cd \"$1\" || exit 0\n"
+	"for f in *.backup; do case $f in\n"
+	"*-*-*-*-*-*) printf '%s\\n' \"$f\";;\n"
+	"[0-9a-f]*-*-*-*-*) [ ! -f \"$f\" ] || printf '%s;;%s\\n' \"$f\" "
+	"\"$(head -c 8192 \"$f\" | tail -z -n +2 | od -An -v -tx1 -N 89 | "
+	"tr -d ' \\n')\";;\n"
+	"esac; done";
 
 enum err backup_shell_start(struct subprocess **slot, struct ev_loop *loop,
 			    const struct backup_shell *shell,
@@ -58,6 +77,15 @@ static json_t *parse_size(const char *text)
 		       : json_null();
 }
 
+static json_t *parse_start(const char *hex)
+{
+	if (strlen(hex) != 2 * START_BYTES)
+		return json_null();
+	return json_pack("{s:s#,s:I}", "node", hex + (2 * START_NODE),
+			 BACKUP_ID_DIGITS, "height",
+			 strtoll(hex + (2 * START_HEIGHT), NULL, 16));
+}
+
 /* Other lines, such as warnings, are ignored. */
 void backup_shell_parse_list(json_t *list, const struct subprocess_end *end)
 {
@@ -68,7 +96,10 @@ void backup_shell_parse_list(json_t *list, const struct subprocess_end *end)
 		const char *name = basename(strsep(&size, ";"));
 
 		if (backup_has_rotated_name(name))
-			json_object_set_new(list, name, parse_size(size));
+			json_object_set_new(list, name,
+					    size && size[0] == ';'
+						    ? parse_start(size + 1)
+						    : parse_size(size));
 	}
 	free(all);
 }

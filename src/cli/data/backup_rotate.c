@@ -50,9 +50,9 @@ static bool is_old_copy(const struct rotation *r)
 	struct err_text text;
 
 	return !data_dir_identity(r->cli, &own, &text) &&
-	       backup_rotated_height(data_dir, &own.genesis, &own.key,
-				     json_get_number(r->state, "ended_ms")) >
-		       0 &&
+	       backup_was_rotated_since(
+		       json_get_text(r->state, "dir"), &own.genesis, &own.key,
+		       json_get_number(r->state, "ended_ms")) &&
 	       !backup_state_save(r->state, data_dir, &text);
 }
 

@@ -15,7 +15,7 @@ static enum doubt evidence_alone(const struct recovery_facts *f)
 {
 	if (f->has_claim || (f->is_log_unknown && f->has_proven_height))
 		return DOUBT_PEER_AHEAD;
-	if (f->has_later_backup || f->has_later_copy)
+	if (f->has_later_copy)
 		return DOUBT_LATER_BACKUP;
 	return f->is_log_unknown || f->is_log_outdated ? DOUBT_SIGN_LOG
 						       : DOUBT_NONE;
@@ -42,12 +42,9 @@ static enum doubt find_evidence(const struct recovery_facts *f)
 /* Whether every node that may have later blocks is known, and has responded.
  * Observers may predate the election of other validators, so they cannot
  * replace the operator's statement if the sign log is unknown. */
-static bool have_all_responded(const struct recovery_facts *f,
-			       enum doubt evidence)
+static bool have_all_responded(const struct recovery_facts *f)
 {
-	if (f->has_disconnected_peer ||
-	    (evidence == DOUBT_SIGN_LOG ? f->has_silent_validator
-					: f->has_disconnected_validator))
+	if (f->has_disconnected_peer || f->has_silent_validator)
 		return false;
 	return f->is_declared_sole || f->role == ROLE_OWN_QUORUM ||
 	       (f->has_configured_peer && !f->is_log_unknown);
@@ -65,12 +62,12 @@ static bool may_sign_alone(const struct recovery_facts *f, enum doubt evidence)
 	case DOUBT_NONE:
 		return true;
 	case DOUBT_SIGN_LOG:
-	case DOUBT_LATER_BACKUP:
-		return have_all_responded(f, evidence);
+		return have_all_responded(f);
 	case DOUBT_PEER_AHEAD: /* An unproven claim alone expires. */
 		return f->quiet == QUIET_CLAIM_EXPIRED && !f->is_log_unknown &&
-		       !f->is_log_outdated && !f->has_later_backup;
+		       !f->is_log_outdated;
 	case DOUBT_NO_SIGN_LOG:
+	case DOUBT_LATER_BACKUP:
 	case DOUBT_CONFLICT:
 	case DOUBT_LOST_BLOCKS:
 	case DOUBT_LATER_SET:

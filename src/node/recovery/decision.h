@@ -33,8 +33,7 @@ struct recovery_facts {
 	bool is_log_outdated; /* a peer has served blocks beyond it */
 	bool has_claim;	      /* a configured peer reports a greater height */
 	bool has_proven_height; /* a greater height is certified */
-	bool has_later_backup;	/* on this machine, by its date */
-	bool has_later_copy; /* of a backup, with a block that the data lacks */
+	bool has_later_copy;	/* a backup with a block that the data lacks */
 	bool exceeds_tolerance; /* more than f of the weight doubts its history
 				 */
 	bool is_outvoted; /* more than f of the weight has another history */
@@ -45,7 +44,6 @@ struct recovery_facts {
 
 	/* Peers. The last two facts matter only for a quorum alone. */
 	bool has_silent_validator; /* it has not reported this key's votes */
-	bool has_disconnected_validator;
 	bool has_configured_peer;
 	bool has_disconnected_peer; /* that is configured, and no validator */
 

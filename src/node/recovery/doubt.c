@@ -307,10 +307,6 @@ static void add_peer_facts(struct recovery_facts *f, const struct node *n)
 	size_t count = 0;
 	struct net_peer_info *all = list_peers(n, &count);
 
-	for (uint32_t i = 0; i < n->voters.count; i++)
-		f->has_disconnected_validator |=
-			i != n->me &&
-			!net_peer_is_up(n->net, &n->voters.voters[i].key);
 	for (size_t i = 0; i < count; i++) {
 		f->has_configured_peer |= all[i].is_added;
 		f->has_disconnected_peer |=
@@ -336,7 +332,6 @@ struct recovery_decision recovery_current(const struct node *n)
 		.is_log_outdated = r->saved.is_outdated,
 		.has_claim = r->saved.peer_height > height,
 		.has_proven_height = sync_proven(n) > height,
-		.has_later_backup = lost_history_is_old_copy(n),
 		.has_later_copy = r->backups.later != NULL,
 		.exceeds_tolerance = lost_history_exceeds_tolerance(n),
 		.is_outvoted = r->is_outvoted,
@@ -470,9 +465,6 @@ void recovery_begin(struct node *n)
 			: UINT64_MAX;
 	r->height = last->height;
 	r->was_sole = r->saved.is_sole;
-	r->backup_height =
-		backup_rotated_height(n->config->data_dir, &n->genesis_hash,
-				      secret_key_public(n->key), last->time_ms);
 	backup_check_open(n);
 	/* An observer's log counts too, because its key may join a later set.
 	 */

@@ -219,23 +219,15 @@ void lost_history_watch(struct node *n, const struct public_key *peer)
 	adopt_gap(n, peer);
 }
 
-bool lost_history_is_old_copy(const struct node *n)
-{
-	return commit_final_height(n) < n->recovery.backup_height;
-}
-
 /* Whether a new block on this parent is the first after a gap. */
 static bool precedes_gap(struct node *n, const struct hash *parent)
 {
 	const struct block_header *h = consensus_block(n->consensus, parent);
-	const uint64_t height =
-		h ? h->height : consensus_root(n->consensus)->height;
 	const uint64_t time_ms =
 		h ? h->time_ms : consensus_root(n->consensus)->time_ms;
 
 	return time_ms < n->recovery.saved.gap_until_ms ||
-	       (time_ms < n->recovery.doubting_ms && may_lack_signers(n)) ||
-	       (height < n->recovery.backup_height && time_ms < started_ms(n));
+	       (time_ms < n->recovery.doubting_ms && may_lack_signers(n));
 }
 
 /* --- Blocks --- */
@@ -245,8 +237,7 @@ bool lost_history_needs_block(const struct node *n)
 	return node_is_validator(n) &&
 	       (ledger_last_block(n->ledger)->time_ms <
 			n->recovery.saved.gap_until_ms ||
-		lost_history_exceeds_tolerance(n) ||
-		(n->voters.count == 1 && lost_history_is_old_copy(n)));
+		lost_history_exceeds_tolerance(n));
 }
 
 void lost_history_mark(struct node *n, struct consensus_event *ev,
@@ -282,23 +273,6 @@ static void discard_gap(struct node *n)
 	returned_epochs_begin(n, until_ms);
 }
 
-static void compare_with_backups(struct node *n,
-				 const struct ledger_block *block)
-{
-	struct recovery_state *r = &n->recovery;
-
-	if (block->height > r->backup_height || block->time_ms < started_ms(n))
-		return;
-	log_warn(NODE,
-		 "blocks %llu to %llu are lost: this node's backups have them, "
-		 "but the ledger continues from older data; see \"Roll back "
-		 "the network\" in doc/operations/recovery.md",
-		 (unsigned long long)block->height,
-		 (unsigned long long)r->backup_height);
-	r->backup_height = 0;
-	save(n, block->time_ms, !block->follows_gap);
-}
-
 /* Lost blocks that peers have supplied shorten the gap. A block from after the
  * start of this process may be a new block, because a quorum can continue
  * before this node's operator confirms. A gap that the ledger does not record
@@ -329,7 +303,6 @@ void lost_history_on_block(struct node *n, const struct ledger_block *block)
 	if (block->follows_gap && (n->recovery.saved.conflict_height > 0 ||
 				   backup_check_shows_branch(n)))
 		save_from_branch(n, block->time_ms);
-	compare_with_backups(n, block);
 	returned_epochs_on_block(n, block);
 	if (block->seals || block->time_ms >= n->recovery.doubting_ms)
 		n->recovery.doubting = (struct voter_set){0};

@@ -32,8 +32,6 @@ bool lost_history_exceeds_tolerance(const struct node *n);
 void lost_history_watch(struct node *n, const struct public_key *peer);
 /* Call before the ledger applies the block. */
 void lost_history_on_block(struct node *n, const struct ledger_block *block);
-/* Whether this node's backups have blocks that its data lacks. */
-bool lost_history_is_old_copy(const struct node *n);
 bool lost_history_needs_block(const struct node *n);
 /* Complete a CONSENSUS_BUILT event for that request. */
 void lost_history_mark(struct node *n, struct consensus_event *ev,

@@ -9,7 +9,7 @@
  * - No validator can contradict a node that is a quorum alone. This module
  *   holds such a node until all its configured peers are connected, and it has
  *   their blocks.
- * - A proof of lost blocks, or a copied backup with such blocks, stops every
+ * - A proof of lost blocks, or a backup with such blocks, stops every
  *   validator. No response resolves that evidence.
  *
  * Evidence needs time to arrive, so a node whose data may be old first listens
@@ -52,9 +52,8 @@ struct recovery_state {
 	 * since the start, at `height`, and without a certified block. */
 	uint32_t up_s, still_s, lacking_s;
 	uint64_t height;
-	uint64_t backup_height; /* of backups made after the last block */
-	uint64_t opened_ms;	/* monotonic */
-	uint64_t opened_view;	/* of the last FINALIZE vote in the sign log */
+	uint64_t opened_ms;   /* monotonic */
+	uint64_t opened_view; /* of the last FINALIZE vote in the sign log */
 	/* A confirmation waits for the branch of a conflict until this `up_s`,
 	 * because the gap begins there. */
 	uint32_t branch_due_s;

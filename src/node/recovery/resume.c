@@ -16,9 +16,6 @@
 
 #define LISTED_VOTES_MAX 5U
 #define LISTED_PEERS_MAX 2U
-#define WAITS_FOR_LIST                                                         \
-	"waiting up to two minutes for backup_list, which may name a later "   \
-	"backup"
 
 static void describe(const struct node *n, enum doubt evidence, char *out)
 {
@@ -32,9 +29,6 @@ static void describe(const struct node *n, enum doubt evidence, char *out)
 				       0},
 		[DOUBT_SIGN_LOG] =
 			{"keys/sign.log lacks votes signed with this key", 0},
-		[DOUBT_LATER_BACKUP] =
-			{"this node's data is older than its backup of height",
-			 r->backup_height},
 		[DOUBT_PEER_AHEAD] =
 			{"a peer has reported later blocks, up to height",
 			 r->saved.peer_height ? r->saved.peer_height
@@ -51,7 +45,7 @@ static void describe(const struct node *n, enum doubt evidence, char *out)
 			 later_epoch_validators(n)->epoch},
 	};
 
-	if (evidence == DOUBT_LATER_BACKUP && r->backups.later) {
+	if (evidence == DOUBT_LATER_BACKUP) {
 		diagnosis_append(
 			out, "this node's data lacks blocks of its backup %s",
 			r->backups.later);
@@ -184,14 +178,6 @@ static bool is_replaying(const struct node *n)
 		       clock_span_ms(r->opened_ms, clock_mono_ms());
 }
 
-/* A local backup is compared only by height and date. After a deliberate
- * restore, it may therefore have the ledger that the operator has replaced. */
-static bool should_restore(const struct node *n, enum doubt evidence)
-{
-	return evidence == DOUBT_LATER_BACKUP &&
-	       (n->recovery.backups.later || !n->recovery.was_sole);
-}
-
 void recovery_report(void *node, struct recovery_report *out)
 {
 	const struct node *n = node;
@@ -207,7 +193,7 @@ void recovery_report(void *node, struct recovery_report *out)
 	*out = (struct recovery_report){
 		.evidence = evidence,
 		.risk = d.risk,
-		.should_restore = should_restore(n, evidence),
+		.should_restore = evidence == DOUBT_LATER_BACKUP,
 	};
 	if (evidence == DOUBT_NONE && history_conflict(n) > 0)
 		diagnosis_append(out->text,
@@ -217,9 +203,10 @@ void recovery_report(void *node, struct recovery_report *out)
 				 "history of \"bcai-gov health\"",
 				 history_conflict(n));
 	else if (evidence == DOUBT_NONE && r->backups.waits)
-		diagnosis_append(out->text, WAITS_FOR_LIST
-				 "; the wait ends automatically, and no "
-				 "confirmation shortens it");
+		diagnosis_append(out->text,
+				 "%s; the wait ends automatically, and no "
+				 "confirmation shortens it",
+				 backup_check_describe_wait(n));
 	else
 		describe(n, evidence, out->text);
 	if (evidence == DOUBT_NONE && history_conflict(n) == 0)
@@ -271,16 +258,12 @@ bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 		describe(n, report.evidence, out);
 		diagnosis_append(
 			out, "; %s \"bcai-gov validator resume\"",
-			should_restore(n, report.evidence)
+			report.evidence == DOUBT_LATER_BACKUP
 				? "restore that backup (operations/recovery.md)"
 				  ", or abandon its ballots with"
 				: "see");
 	} else if (n->recovery.backups.waits) {
-		diagnosis_append(
-			out, WAITS_FOR_LIST "%s",
-			n->recovery.backups.retry_s > 0
-				? "; the command has failed, see the log"
-				: "");
+		diagnosis_append(out, "%s", backup_check_describe_wait(n));
 		return true;
 	} else if (recovery_holds(n)) {
 		diagnosis_append(

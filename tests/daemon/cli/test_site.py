@@ -344,7 +344,7 @@ def test_old_copy_beside_later_backups(context):
         assert old("validator", "resume", "--yes").data["evidence"] == "later-backup"
         wait_until("the gap is recorded", 120, lambda: old("tally", 1).data.get("restored_ms"))
         restored = old("tally", 1).data["restored_ms"]
-        wait_until("the loss is logged", 60, lambda: "this node's backups have them" in node.text())
+        assert "lacks blocks of its backup" in node.text()
         old("backup", "rotate", site.backups)
     with old.running():
         old.act("vote", 1, "for")

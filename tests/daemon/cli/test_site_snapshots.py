@@ -184,10 +184,12 @@ def test_nothing_advises_restoring_a_replaced_ledger(context: Context) -> None:
     replace_ledger(site, wanted)
     site.configure(f"bootstrap: [{site('key', 'new', 'absent').data['public_key']}@127.0.0.1:1]")
     with site.started() as node:
-        await_signing_row(node, "older than its backup")
+        await_signing_row(node, "sign.log lacks votes")
+        record = site.folder / "backup-check.json"
+        wait_until("the backup is dismissed", 60, lambda: json.loads(record.read_text())["dismissed"])
         assert "restore that backup" not in str(node.rpc("node.health"))
         report = site("validator", "resume", expect=None).err
-        assert "older than its backup" in report and "restore that backup" not in report
+        assert "sign.log lacks votes" in report and "restore that backup" not in report
 
 
 def test_setup_refuses_a_backup_whose_blocks_the_site_lacks(context: Context) -> None:

@@ -14,24 +14,14 @@
 /* The signs of lost history come first. */
 #define SIGNS 11U
 static const size_t FLAGS[] = {
-	FLAG(has_later_set),
-	FLAG(lacks_blocks),
-	FLAG(has_conflict),
-	FLAG(is_log_unknown),
-	FLAG(is_log_outdated),
-	FLAG(has_claim),
-	FLAG(has_proven_height),
-	FLAG(has_later_backup),
-	FLAG(exceeds_tolerance),
-	FLAG(is_outvoted),
-	FLAG(has_later_copy),
-	FLAG(is_confirmed),
-	FLAG(is_declared_sole),
-	FLAG(has_silent_validator),
-	FLAG(has_disconnected_validator),
-	FLAG(has_configured_peer),
-	FLAG(has_disconnected_peer),
-	FLAG(has_listened),
+	FLAG(has_later_set),	     FLAG(lacks_blocks),
+	FLAG(has_conflict),	     FLAG(is_log_unknown),
+	FLAG(is_log_outdated),	     FLAG(has_claim),
+	FLAG(has_proven_height),     FLAG(exceeds_tolerance),
+	FLAG(is_outvoted),	     FLAG(has_later_copy),
+	FLAG(is_confirmed),	     FLAG(is_declared_sole),
+	FLAG(has_silent_validator),  FLAG(has_configured_peer),
+	FLAG(has_disconnected_peer), FLAG(has_listened),
 	FLAG(is_applying),
 };
 #define FLAG_COUNT (sizeof(FLAGS) / sizeof(FLAGS[0]))
@@ -86,7 +76,7 @@ static bool has_first_evidence(struct recovery_facts f,
 		return d.evidence == DOUBT_CONFLICT;
 	if (alone && (f.has_claim || (f.is_log_unknown && f.has_proven_height)))
 		return d.evidence == DOUBT_PEER_AHEAD;
-	if ((alone && f.has_later_backup) || (signs && f.has_later_copy))
+	if (signs && f.has_later_copy)
 		return d.evidence == DOUBT_LATER_BACKUP;
 	if ((signs && f.is_log_unknown) || (alone && f.is_log_outdated))
 		return d.evidence == DOUBT_SIGN_LOG;
@@ -102,11 +92,7 @@ static void the_gravest_evidence_is_reported(void **state)
 /* Each reason to wait, stated without the order of the evidence. */
 static bool must_wait_alone(const struct recovery_facts *f)
 {
-	const bool is_old =
-		f->is_log_unknown || f->is_log_outdated || f->has_later_backup;
-	const bool lacks_validator = f->has_later_backup
-					     ? f->has_disconnected_validator
-					     : f->has_silent_validator;
+	const bool is_old = f->is_log_unknown || f->is_log_outdated;
 	const bool may_have_unknown_peers =
 		f->role == ROLE_ONLY_VALIDATOR && !f->is_declared_sole &&
 		(f->is_log_unknown || !f->has_configured_peer);
@@ -114,8 +100,8 @@ static bool must_wait_alone(const struct recovery_facts *f)
 	return f->quiet == QUIET_SHORT || f->lacks_blocks || f->has_conflict ||
 	       (f->has_claim && (is_old || f->quiet != QUIET_CLAIM_EXPIRED)) ||
 	       (f->is_log_unknown && f->has_proven_height) ||
-	       (is_old && (lacks_validator || f->has_disconnected_peer ||
-			   may_have_unknown_peers));
+	       (is_old && (f->has_silent_validator ||
+			   f->has_disconnected_peer || may_have_unknown_peers));
 }
 
 static bool signs_as_specified(struct recovery_facts f,
