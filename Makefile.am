@@ -29,6 +29,7 @@ include src/base/Makefile.inc
 include src/monitor/Makefile.inc
 include src/crypto/Makefile.inc
 include src/counting/Makefile.inc
+include src/recovery/Makefile.inc
 include src/governance/Makefile.inc
 include src/governance/members/Makefile.inc
 include src/governance/power/Makefile.inc
@@ -54,7 +55,7 @@ include src/config/Makefile.inc
 include src/backup/Makefile.inc
 include src/statesync/Makefile.inc
 # The libraries that the daemon and the command line share.
-SHARED_LIBS = libstatesync.a libbackup.a libconfig.a libdb.a
+SHARED_LIBS = libstatesync.a libbackup.a libconfig.a libdb.a librecovery.a
 include src/bridge/Makefile.inc
 include src/node/Makefile.inc
 include src/node/archive/Makefile.inc

@@ -205,7 +205,7 @@ enum err consensus_step(struct consensus *c, const struct consensus_event *ev,
 	c->wall_ms = ev->wall_ms;
 	if (c->started || ev->kind == CONSENSUS_START) {
 		c->recall.is_confirmed = ev->is_confirmed;
-		recall_set_paused(c, ev->is_paused);
+		recall_set_paused(c, ev);
 		err = dispatch(c, ev);
 		rules_settle(c);
 		sign_judge(c, ev->log_durable);

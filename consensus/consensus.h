@@ -179,6 +179,8 @@ struct consensus_event {
 	/* The validator set may have been replaced. The core signs nothing, and
 	 * does not complete signing-history recovery. */
 	bool is_paused;
+	/* A proof or a verified block shows that the key has signed more. */
+	bool is_log_refuted;
 	/* The operator accepts responders that form a quorum with this node,
 	 * although the sign log is stale. */
 	bool is_confirmed;

@@ -71,16 +71,17 @@ void recall_begin(struct consensus *c)
 }
 
 /* A validator that is a quorum alone has completed its recovery without any
- * response. A pause shows that its key may have signed more. */
-void recall_set_paused(struct consensus *c, bool is_paused)
+ * response, so a pause reopens it. A log that was replaced is unknown again
+ * only if the pause rests on a proof. */
+void recall_set_paused(struct consensus *c, const struct consensus_event *ev)
 {
-	c->is_paused = is_paused;
-	if (!is_paused || !c->started || c->recall.open || !c->config.recalls ||
-	    c->config.me == CONSENSUS_OBSERVER ||
+	c->is_paused = ev->is_paused;
+	if (!c->is_paused || c->recall.known_view == 0 ||
 	    own_weight(c) < electorate_quorum(&c->voters))
 		return;
 	c->recall.open = true;
-	if (c->from_view != 0)
+	if (ev->is_log_refuted && c->from_view != 0 &&
+	    c->from_view != UINT64_MAX)
 		recall_found(c);
 }
 

@@ -246,7 +246,7 @@ void record_certificate(struct consensus *c,
 
 /* recall.c */
 void recall_begin(struct consensus *c);
-void recall_set_paused(struct consensus *c, bool is_paused);
+void recall_set_paused(struct consensus *c, const struct consensus_event *ev);
 /* Ask who has not told, and see whether enough have. */
 void recall_run(struct consensus *c);
 /* It has caught up: answers from beyond its window may be within. */

@@ -5,19 +5,7 @@
 #include "base/error.h"
 #include "base/limits.h"
 #include "governance/node_label.h"
-
-enum doubt {
-	DOUBT_NONE,
-	DOUBT_NO_SIGN_LOG,
-	DOUBT_SIGN_LOG,	    /* it was replaced, or lacks a vote */
-	DOUBT_LATER_BACKUP, /* of `backup rotate` */
-	DOUBT_PEER_AHEAD,   /* of a node that is a quorum alone */
-	DOUBT_CONFLICT,	    /* this key has certified another block */
-	DOUBT_LOST_BLOCKS,  /* no peer serves a certified block */
-	DOUBT_LATER_SET,    /* an epoch proof */
-};
-
-enum recovery_risk { RISK_NONE, RISK_DOUBLE_SIGN, RISK_ROLLBACK };
+#include "recovery/decision.h"
 
 struct recovery_report {
 	enum doubt evidence;

@@ -19,6 +19,7 @@ libdb_a_SOURCES = \
 	src/db/join_stage.c src/db/join_stage.h \
 	src/db/pack_step.c src/db/pack_step.h \
 	src/db/prune.c src/db/prune.h \
+	src/db/recovery_file.c src/db/recovery_file.h \
 	src/db/replay.c src/db/replay.h \
 	src/db/snapshot_file.c src/db/snapshot_file.h \
 	src/db/stake_maturity.c src/db/stake_maturity.h \

@@ -68,13 +68,10 @@ libnode_a_SOURCES = \
 	src/node/mempool/seal.c src/node/mempool/seal.h \
 	src/node/mempool/txpool.c src/node/mempool/txpool.h \
 	src/node/recovery/backup_check.c src/node/recovery/backup_check.h \
-	src/node/recovery/decision.c src/node/recovery/decision.h \
 	src/node/recovery/doubt.c src/node/recovery/recovery.h \
-	src/node/recovery/gap_notice.c src/node/recovery/gap_notice.h \
+	src/node/recovery/driver.c \
 	src/node/recovery/lost_history.c src/node/recovery/lost_history.h \
 	src/node/recovery/resume.c \
-	src/node/recovery/returned_epochs.c \
-	src/node/recovery/returned_epochs.h \
 	src/node/recovery/rollback.c src/node/recovery/rollback.h \
 	src/node/epoch/later_epoch.c src/node/epoch/later_epoch.h \
 	src/node/epoch/proof_exchange.c src/node/epoch/proof_exchange.h \

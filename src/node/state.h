@@ -125,6 +125,7 @@ struct node {
 	struct peer_health_state peer_health;
 	struct sign_recovery_state recall;
 	struct recovery_state recovery;
+	struct backup_check backup_check;
 	struct evidence_state evidence;
 	struct anchors_state anchors;
 	struct clocks_state clocks;

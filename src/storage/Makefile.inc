@@ -10,7 +10,6 @@ libstorage_a_SOURCES = \
 	src/storage/rehearsal.h \
 	src/storage/reserve.c src/storage/reserve.h \
 	src/storage/signed_epochs.c src/storage/signed_epochs.h \
-	src/storage/recovery_file.c src/storage/recovery_file.h \
 	src/storage/signlog.c src/storage/signlog.h \
 	src/storage/store.c src/storage/store.h \
 	src/storage/store_copy.c src/storage/store_copy.h \

@@ -2,7 +2,6 @@
 
 #include "admin/json/json.h"
 #include "governance/authority/gap.h"
-#include "node/recovery/gap_notice.h"
 #include "node/state.h"
 #include "tests/nodesim/clients.h"
 #include "tests/nodesim/crowd.h"
@@ -125,7 +124,7 @@ static void check_gap(const struct host *h)
 
 	if (governance_protocol(g, oracle.lost.height) < PROTOCOL_HISTORY_GAPS)
 		lost_history_local_gap(h->node, &gap);
-	gap_notice_extend(h->node, &gap);
+	lost_history_extend_gap(h->node, &gap);
 	REQUIRE(gap.from_ms <= oracle.lost.from_ms &&
 			gap.until_ms >= oracle.lost.until_ms,
 		"recovery: the blocks from %" PRIu64

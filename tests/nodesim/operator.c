@@ -13,7 +13,7 @@
 #include "statesync/join.h"
 #include "statesync/own_batches.h"
 #include "storage/signlog.h"
-#include "storage/recovery_file.h"
+#include "db/recovery_file.h"
 #include "storage/signed_epochs.h"
 #include "storage/store_wipe.h"
 #include "tests/nodesim/network.h"
@@ -364,13 +364,10 @@ bool operator_return_to_copy(struct host *h)
 
 void operator_resume_stopped(struct host *h)
 {
-	struct recovery_file f;
+	const struct recovery_event ev = {.kind = RECOVERY_SET_ABANDONED};
 
 	sim_log("validator resume on the stopped %s", h->name);
-	MUST(recovery_file_load(&f, h->name, NULL));
-	f.abandons_epochs = true;
-	f.peer_height = f.conflict_height = 0;
-	MUST(recovery_file_save(&f, h->name, NULL));
+	MUST(recovery_file_deliver(h->name, &ev, NULL));
 }
 
 void operator_replace_sign_log(struct host *h, bool confirms)
@@ -386,12 +383,10 @@ void operator_replace_sign_log(struct host *h, bool confirms)
 	h->has_lost_sign_log = true;
 	oracle_forget_statements(h);
 
-	struct recovery_file f;
+	const struct recovery_event ev = {RECOVERY_LOG_LOST,
+					  .is_sole = confirms};
 
-	MUST(recovery_file_load(&f, h->name, NULL));
-	f = (struct recovery_file){f.gap_from_ms, f.gap_until_ms,
-				   f.is_gap_local, .is_sole = confirms};
-	MUST(recovery_file_save(&f, h->name, NULL));
+	MUST(recovery_file_deliver(h->name, &ev, NULL));
 	MUST(backup_check_file_confirm_stopped(h->name, "", NULL));
 	MUST(signed_epochs_remove(h->name, NULL));
 	consensus_lost_record(record);

@@ -1,5 +1,6 @@
 #include "tests/nodesim/resume.h"
 
+#include "db/recovery_file.h"
 #include "node/state.h"
 #include "tests/nodesim/clients.h"
 #include "tests/nodesim/holds.h"

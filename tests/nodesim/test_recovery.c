@@ -791,6 +791,52 @@ DIRECTED_TEST(confirmation_gives_up_a_lost_observer)
 	expect_no_wait_beside_the_observer();
 }
 
+/* The observer has more abandoned blocks than the validator has new ones. */
+static void roll_back_beside_the_observer(void)
+{
+	restore_without_observer();
+	FOUNDER->is_forking = true;
+	resume(FOUNDER, DOUBT_SIGN_LOG, RISK_ROLLBACK);
+	await_new_block();
+	EXPECT(AWAIT(!FOUNDER->node->recovery.saved.is_confirmed, MINUTE));
+}
+
+DIRECTED_TEST(a_claim_after_a_rollback_does_not_refute_the_sign_log)
+{
+	roll_back_beside_the_observer();
+
+	const uint64_t end_ms = gap_end(FOUNDER);
+
+	host_stop(FOUNDER);
+	network.drops = withholds_blocks;
+	host_start(hosts);
+	host_start(FOUNDER);
+	EXPECT(AWAIT(FOUNDER->node && recovery_evidence(FOUNDER->node) ==
+					      DOUBT_PEER_AHEAD,
+		     10 * SECOND));
+	network.drops = NULL;
+	task_sleep(MINUTE);
+	await_new_block();
+	EXPECT(gap_end(FOUNDER) == end_ms);
+}
+
+DIRECTED_TEST(an_abandoned_peer_is_remembered_until_it_is_wiped)
+{
+	roll_back_beside_the_observer();
+	host_start(hosts);
+	task_sleep(10 * SECOND);
+	network.drops = withholds_blocks;
+	restart(FOUNDER);
+	task_sleep(10 * SECOND);
+	EXPECT(!recovery_holds(FOUNDER->node));
+	network.drops = NULL;
+	host_kill(hosts);
+	operator_remove_database(hosts);
+	hosts->is_forking = true;
+	host_start(hosts);
+	EXPECT(AWAIT(FOUNDER->node->recovery.abandoned.count == 0, 2 * MINUTE));
+}
+
 DIRECTED_TEST(confirmation_replaces_the_kept_log_of_the_only_validator)
 {
 	outdate_only_validator();

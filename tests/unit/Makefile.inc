@@ -197,6 +197,15 @@ tests_unit_consensus_suites_LDADD = $(UNIT_LIBS) libconsensus.a $(CRYPTO_LIBS)
 
 # ---- counting
 
+UNIT_RECOVERY = \
+	tests/unit/recovery/test_recovery_decision.c \
+	tests/unit/recovery/test_recovery_step.c
+UNIT_SUITES += $(UNIT_RECOVERY:.c=)
+$(UNIT_RECOVERY:.c=): tests/unit/recovery/suites$(EXEEXT)
+check_PROGRAMS += tests/unit/recovery/suites
+tests_unit_recovery_suites_SOURCES = $(UNIT_RECOVERY) $(UNIT_MAIN)
+tests_unit_recovery_suites_LDADD = $(UNIT_LIBS) librecovery.a $(LEDGER_LIBS)
+
 UNIT_COUNTING = \
 	tests/unit/counting/test_counting_budgets.c \
 	tests/unit/counting/test_counting_engine.c \
@@ -493,7 +502,6 @@ UNIT_NODE = \
 	tests/unit/node/test_seal.c \
 	tests/unit/node/test_quota.c \
 	tests/unit/node/test_receive.c \
-	tests/unit/node/test_recovery_decision.c \
 	tests/unit/node/test_sign_recovery.c \
 	tests/unit/node/test_signatures.c \
 	tests/unit/node/test_sync.c \

@@ -10,7 +10,7 @@
 #include "cli/validator/key_rotate.h"
 #include "crypto/chain_keystore.h"
 #include "crypto/token.h"
-#include "storage/recovery_file.h"
+#include "db/recovery_file.h"
 
 #include <libgen.h>
 #include <stdio.h>
@@ -299,13 +299,13 @@ const struct cli_command COMMAND_KEY_PASSWD = {
 
 static void show_log(struct cli *cli, const json_t *o)
 {
-	struct recovery_file f;
+	struct recovery_state s;
 
 	printf("created a new sign log at %s\n\nstart the node; it will sign "
 	       "once it has recovered its signing history from the other "
 	       "validators\n",
 	       json_get_text(o, "sign_log"));
-	if (!recovery_file_load(&f, cli->data_dir, NULL) && f.is_sole)
+	if (!recovery_file_load(&s, cli->data_dir, NULL) && s.saved.is_sole)
 		puts("if neither its data nor a peer shows another validator, "
 		     "it will sign alone once its configured peers have "
 		     "connected");

@@ -11,7 +11,7 @@
 #include "cli/setup/data_dir.h"
 #include "consensus/consensus.h"
 #include "storage/datadir.h"
-#include "storage/recovery_file.h"
+#include "db/recovery_file.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -79,30 +79,24 @@ static enum err prepare(const struct cli *cli, const char *path,
 {
 	const char *dir = cli->data_dir;
 	uint8_t record[CONSENSUS_LOST_BYTES];
-	struct recovery_file old;
+	const struct recovery_event lost = {RECOVERY_LOG_LOST,
+					    .is_sole = is_sole};
+	struct recovery_state old;
 	enum err e = recovery_file_load(&old, dir, text);
+	const bool was_sole = !e && old.saved.is_sole;
 
-	/* With a new log, the node collects the lost evidence again. */
-	if (e == ERR_CHECK_FAILED)
-		old = (struct recovery_file){0};
-	else if (e)
+	if (e && e != ERR_CHECK_FAILED)
 		return e;
-
-	const struct recovery_file next = {.gap_from_ms = old.gap_from_ms,
-					   .gap_until_ms = old.gap_until_ms,
-					   .is_gap_local = old.is_gap_local,
-					   .is_sole = is_sole};
-
 	e = make_way(path, identity,
 		     cli->command == CLI_KEY_RECALL && cli_flag(cli, "replace"),
 		     text);
 	/* The operator can change the statement until the node has recovered.
 	 */
-	if (e == ERR_FILE_EXISTS && is_sole != old.is_sole &&
+	if (e == ERR_FILE_EXISTS && is_sole != was_sole &&
 	    awaits_recovery(path, identity))
-		return recovery_file_save(&next, dir, text);
+		return recovery_file_deliver(dir, &lost, text);
 	if (!e)
-		e = recovery_file_save(&next, dir, text);
+		e = recovery_file_deliver(dir, &lost, text);
 	if (!e)
 		e = confirm_backups(dir, text);
 	if (e)

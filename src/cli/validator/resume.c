@@ -5,7 +5,7 @@
 #include "base/clock.h"
 #include "storage/datadir.h"
 #include "storage/lastword.h"
-#include "storage/recovery_file.h"
+#include "db/recovery_file.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -113,15 +113,11 @@ static int abandon_at_start(struct cli *cli)
 {
 	struct err_text text = {""};
 	struct data_lock *lock = NULL;
-	struct recovery_file f;
+	const struct recovery_event event = {.kind = RECOVERY_SET_ABANDONED};
 	enum err e = data_lock_take(&lock, cli->data_dir, &text);
 
 	if (!e)
-		e = recovery_file_load(&f, cli->data_dir, &text);
-	f.abandons_epochs = true;
-	f.peer_height = f.conflict_height = 0;
-	if (!e)
-		e = recovery_file_save(&f, cli->data_dir, &text);
+		e = recovery_file_deliver(cli->data_dir, &event, &text);
 	data_lock_release(&lock);
 	if (e)
 		return cli_fail_code(cli, e, text.text);

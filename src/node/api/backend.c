@@ -35,7 +35,6 @@
 #include "node/monitor/overview.h"
 #include "node/notify/notify.h"
 #include "node/pruning/pruning.h"
-#include "node/recovery/gap_notice.h"
 #include "node/sync/closed_ballots.h"
 #include "node/sync/sync.h"
 #include "proto/codec_tx.h"
@@ -840,7 +839,7 @@ const struct admin_backend NODE_BACKEND = {
 	.overview = monitor_overview,
 	.ledger = get_ledger,
 	.local_gap = lost_history_local_gap,
-	.extend_gap = gap_notice_extend,
+	.extend_gap = lost_history_extend_gap,
 	.peers = get_peers,
 	.admits = admits,
 	.peer_add = peer_add,

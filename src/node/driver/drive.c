@@ -585,8 +585,7 @@ void drive_event(struct node *n, struct consensus_event *ev)
 	ev->wall_ms = clocks_now_ms(n);
 	ev->explain = log_enabled(LOG_CONSENSUS, LOG_DEBUG);
 	ev->log_durable = n->drive.durable_position;
-	ev->is_paused = recovery_holds(n);
-	ev->is_confirmed = n->recovery.saved.is_confirmed;
+	recovery_inform(n, ev);
 	e = consensus_step(n->consensus, ev, &up);
 	(void)e; /* Among the judgements, if it is worth a word. */
 	if (rollback_discards_log(n, ev->kind == CONSENSUS_IMPORTED))

@@ -22,13 +22,13 @@
 
 static json_t *part(const struct node *n, const char *name)
 {
-	return json_object_get(n->recovery.backups.record, name);
+	return json_object_get(n->backup_check.record, name);
 }
 
 static void save(struct node *n)
 {
 	struct err_text text = {""};
-	const enum err e = backup_check_file_save(n->recovery.backups.record,
+	const enum err e = backup_check_file_save(n->backup_check.record,
 						  n->config->data_dir, &text);
 
 	if (e)
@@ -70,7 +70,7 @@ static bool lacks_block(const void *node, const char *file,
 
 static struct backup_comparison comparison(const struct node *n)
 {
-	const uint64_t height = n->recovery.backups.height;
+	const uint64_t height = n->backup_check.height;
 
 	return (struct backup_comparison){
 		.genesis = &n->genesis_hash,
@@ -86,7 +86,7 @@ static const char *find_highest(struct backup_name *name, const struct node *n)
 {
 	const struct backup_comparison with = comparison(n);
 
-	return backup_later_find(name, n->recovery.backups.record, &with);
+	return backup_later_find(name, n->backup_check.record, &with);
 }
 
 static bool needs_listing(const struct backup_check *c)
@@ -99,7 +99,7 @@ static bool needs_listing(const struct backup_check *c)
  * meanwhile pass the height of a backup with other blocks. */
 static void conclude(struct node *n)
 {
-	struct backup_check *c = &n->recovery.backups;
+	struct backup_check *c = &n->backup_check;
 	struct backup_name name;
 
 	c->later = find_highest(&name, n);
@@ -120,7 +120,7 @@ static void conclude(struct node *n)
  * with a future date would also cover the next backups. */
 static void finish_confirmation(struct node *n)
 {
-	struct backup_check *c = &n->recovery.backups;
+	struct backup_check *c = &n->backup_check;
 
 	if (!needs_listing(c) &&
 	    (n->config->backup_list[0] ||
@@ -132,7 +132,7 @@ static void finish_confirmation(struct node *n)
 
 static bool is_directory(const struct backup_listing *l)
 {
-	return l == &l->node->recovery.backups.listings[BACKUP_DIRECTORY];
+	return l == &l->node->backup_check.listings[BACKUP_DIRECTORY];
 }
 
 static const char *name_of(const struct backup_listing *l)
@@ -143,10 +143,11 @@ static const char *name_of(const struct backup_listing *l)
 
 static void note_failure(struct backup_listing *l, const struct err_text *text)
 {
-	const struct recovery_state *r = &l->node->recovery;
+	const struct node *n = l->node;
 
-	l->retry_s = r->up_s +
-		     (r->backups.waits ? RETRY_WAITING_S : RETRY_SIGNING_S);
+	l->retry_s =
+		n->recovery.up_s +
+		(n->backup_check.waits ? RETRY_WAITING_S : RETRY_SIGNING_S);
 	if (lasting_is_due(&l->failure, clock_mono_ms()))
 		log_warn(NODE, "%s failed, and will be retried: %s", name_of(l),
 			 text->text);
@@ -156,7 +157,7 @@ static void on_list(void *listing, const struct subprocess_end *end)
 {
 	struct backup_listing *l = listing;
 	struct node *n = l->node;
-	struct backup_check *c = &n->recovery.backups;
+	struct backup_check *c = &n->backup_check;
 	struct err_text text = {""};
 	json_auto_t *list = json_object();
 
@@ -179,7 +180,7 @@ static void on_list(void *listing, const struct subprocess_end *end)
 
 static void start_listings(struct node *n)
 {
-	struct backup_check *c = &n->recovery.backups;
+	struct backup_check *c = &n->backup_check;
 
 	for (size_t i = 0; i < BACKUP_PLACES; i++) {
 		struct backup_listing *l = &c->listings[i];
@@ -211,7 +212,7 @@ static void log_missing(const struct backup_check *c, const char *consequence)
 const char *backup_check_describe_wait(const struct node *n)
 {
 	const struct backup_listing *copies =
-		&n->recovery.backups.listings[BACKUP_COPIES];
+		&n->backup_check.listings[BACKUP_COPIES];
 
 	if (!copies->is_needed)
 		return WAITS_FOR("the directory of `backup rotate`");
@@ -225,7 +226,7 @@ const char *backup_check_describe_wait(const struct node *n)
 
 static void load(struct node *n)
 {
-	struct backup_check *c = &n->recovery.backups;
+	struct backup_check *c = &n->backup_check;
 
 	if (!c->record)
 		c->record = backup_check_file_load(n->config->data_dir);
@@ -234,7 +235,7 @@ static void load(struct node *n)
 void backup_check_open(struct node *n)
 {
 	const struct ledger_block *last = ledger_last_block(n->ledger);
-	struct backup_check *c = &n->recovery.backups;
+	struct backup_check *c = &n->backup_check;
 	struct backup_name name;
 	uint64_t unfinished = 0;
 
@@ -263,7 +264,7 @@ void backup_check_open(struct node *n)
 
 void backup_check_close(struct node *n)
 {
-	struct backup_check *c = &n->recovery.backups;
+	struct backup_check *c = &n->backup_check;
 
 	for (size_t i = 0; i < BACKUP_PLACES; i++)
 		subprocess_cancel(&c->listings[i].child);
@@ -279,14 +280,14 @@ static void note_first_new_block(struct node *n)
 		lost_history_started_ms(n, clocks_now_ms(n));
 	uint64_t height = last->height;
 
-	if (height <= n->recovery.backups.height || last->time_ms < started_ms)
+	if (height <= n->backup_check.height || last->time_ms < started_ms)
 		return;
-	while (height - 1 > n->recovery.backups.height &&
+	while (height - 1 > n->backup_check.height &&
 	       (height - 1 > commit_durable_height(n) ||
 		lost_history_time_of(n, height - 1) >= started_ms))
 		height--;
 	json_put(
-		n->recovery.backups.record, "first_new",
+		n->backup_check.record, "first_new",
 		json_pack(
 			"{s:o,s:o}", "height", json_u64(height), "started_ms",
 			json_u64(lost_history_started_ms(n, clock_wall_ms()))));
@@ -295,7 +296,7 @@ static void note_first_new_block(struct node *n)
 
 void backup_check_on_second(struct node *n)
 {
-	struct backup_check *c = &n->recovery.backups;
+	struct backup_check *c = &n->backup_check;
 	struct backup_name name;
 
 	start_listings(n);
@@ -315,7 +316,7 @@ void backup_check_on_second(struct node *n)
 bool backup_check_shows_branch(const struct node *n)
 {
 	const struct ledger_block *last = ledger_last_block(n->ledger);
-	const struct backup_check *c = &n->recovery.backups;
+	const struct backup_check *c = &n->backup_check;
 	struct backup_name name;
 
 	if (!c->later || c->height >= last->height ||
@@ -331,7 +332,7 @@ bool backup_check_shows_branch(const struct node *n)
 
 void backup_check_confirm(struct node *n)
 {
-	struct backup_check *c = &n->recovery.backups;
+	struct backup_check *c = &n->backup_check;
 
 	load(n); /* The replay of the sign log precedes backup_check_open(). */
 	c->later = NULL;

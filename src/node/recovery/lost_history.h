@@ -1,10 +1,7 @@
-/* The record of a gap, in which finalised blocks may be lost. SPEC authority
- * 4.1.
+/* The node's part in gaps: the reports of other validators, and the marks on
+ * blocks. SPEC authority 4.1.
  *
- * Every proposed block whose parent is older than the saved end of the gap gets
- * a mark, so a crash can neither skip nor repeat the mark. A validator votes
- * for a mark only on its own evidence. If the first new block has no mark, the
- * node reports the gap itself. */
+ * A validator votes for a mark only on its own evidence. */
 #ifndef BCAI_NODE_RECOVERY_LOST_HISTORY_H
 #define BCAI_NODE_RECOVERY_LOST_HISTORY_H
 
@@ -24,10 +21,6 @@ uint64_t lost_history_started_ms(const struct node *n, uint64_t now_ms);
 /* Whether this node has continued with other blocks than those that it lost.
  * `height` then gets the last block that both histories are known to share. */
 bool lost_history_find_branch(const struct node *n, uint64_t *height);
-/* Save the recovery with a gap that ends now, and covers any branch. */
-void lost_history_save(struct node *n);
-/* Whether more than f of the weight has lost its history at the same time. */
-bool lost_history_exceeds_tolerance(const struct node *n);
 /* Call each second, and with each status report of a peer. */
 void lost_history_watch(struct node *n, const struct public_key *peer);
 /* Call before the ledger applies the block. */
@@ -38,7 +31,8 @@ void lost_history_mark(struct node *n, struct consensus_event *ev,
 		       const struct consensus_ask *ask);
 /* Whether the header has no mark, or a mark that this node can vote for. */
 bool lost_history_permits(struct node *n, const struct block_header *header);
-/* For admin_backend.local_gap. */
+/* For admin_backend. */
 void lost_history_local_gap(void *node, struct history_gap *out);
+void lost_history_extend_gap(void *node, struct history_gap *gap);
 
 #endif

@@ -15,24 +15,15 @@
  * Evidence needs time to arrive, so a node whose data may be old first listens
  * for RECOVERY_LISTEN_S. The end of that period resolves no doubt.
  *
- * decision.h has the rule, doubt.c applies it, resume.c serves the operator,
- * lost_history.c records gaps, and rollback.c defends the history after them.
- * On a stopped node, `validator resume` and `key recover-sign-log` also edit
- * the stored state. */
+ * src/recovery owns the state and its transitions. The files here deliver its
+ * events, and driver.c carries out its effects. */
 #ifndef BCAI_NODE_RECOVERY_RECOVERY_H
 #define BCAI_NODE_RECOVERY_RECOVERY_H
 
-#include "consensus/electorate.h"
-#include "governance/authority/gap.h"
-#include "net/net.h"
+#include "admin/recovery_report.h"
 #include "node/recovery/backup_check.h"
-#include "node/recovery/decision.h"
 #include "node/recovery/rollback.h"
-#include "storage/recovery_file.h"
-
-/* Every running peer dials within this time. */
-#define RECOVERY_LISTEN_S   (NET_REDIAL_MAX_MS / 1000 + 2)
-#define RECOVERY_FORKED_MAX 16U
+#include "recovery/step.h"
 
 #define RECOVERY_REJOIN                                                        \
 	"\"Rejoin after a rollback\" in doc/operations/recovery.md"
@@ -40,35 +31,8 @@
 	"validators with more than a third of the weight have another "        \
 	"history; keep this node's data, and follow " RECOVERY_REJOIN
 
+struct consensus_event;
 struct node;
-
-struct recovery_state {
-	struct recovery_file saved;
-	bool is_held;
-	bool was_sole; /* the statement also covers this process's next epoch */
-	bool restarts; /* at the next tick, to carry out a confirmation */
-	enum doubt logged;
-	/* Ticks of the event loop, which a frozen process does not use up:
-	 * since the start, at `height`, and without a certified block. */
-	uint32_t up_s, still_s, lacking_s;
-	uint64_t height;
-	uint64_t opened_ms;   /* monotonic */
-	uint64_t opened_view; /* of the last FINALIZE vote in the sign log */
-	/* A confirmation waits for the branch of a conflict until this `up_s`,
-	 * because the gap begins there. */
-	uint32_t branch_due_s;
-	/* Validators with an unknown history since the last new block. */
-	struct voter_set doubting;
-	uint64_t doubting_ms;
-	uint64_t returned_until_ms; /* see returned_epochs.h */
-	/* Configured peers whose heights belong to another history. */
-	struct public_key forked[RECOVERY_FORKED_MAX];
-	uint32_t forked_count;
-	bool is_outvoted;		/* see recovery_on_comparison */
-	struct history_gap earlier_gap; /* see gap_notice.h */
-	struct rollback_state rollback;
-	struct backup_check backups;
-};
 
 /* Call before the sign log is opened. */
 MUST_USE enum err recovery_open(struct node *n, struct err_text *text);
@@ -83,7 +47,6 @@ void recovery_on_height(struct node *n, const struct public_key *peer,
  * `is_first`: its parent is in this node's history. */
 void recovery_on_conflict(struct node *n, const struct public_key *peer,
 			  uint64_t height, bool is_first);
-
 /* Call when a comparison of histories has found a conflict. */
 void recovery_on_comparison(struct node *n);
 
@@ -91,6 +54,8 @@ void recovery_on_comparison(struct node *n);
 enum doubt recovery_evidence(const struct node *n);
 /* Whether consensus must not sign. */
 bool recovery_holds(const struct node *n);
+/* Add the pause, its proof and the confirmation to an event for consensus. */
+void recovery_inform(const struct node *n, struct consensus_event *ev);
 /* Whether that validator may still have votes that the operator abandoned. */
 bool recovery_ignores(const struct node *n, const struct public_key *peer);
 /* Describe the wait and its remedy. Returns false if there is no wait. */
@@ -102,12 +67,21 @@ MUST_USE enum err recovery_resume(void *node, struct err_text *text);
 
 /* --- Within the module --- */
 
+const struct recovery_state *recovery_of(const struct node *n);
+/* Add the node's observation to the event, make the step and carry out its
+ * effects. */
+void recovery_deliver(struct node *n, struct recovery_event event);
+/* The same for an unobserved event, which is possible during the start. */
+void recovery_deliver_unobserved(struct node *n,
+				 const struct recovery_event *event);
+/* Set the facts about configured peers. */
+void recovery_observe_peers(const struct node *n, struct recovery_facts *f);
+/* Whether a new block on a parent of this time is the first after a gap. */
+bool recovery_marks_block(const struct node *n, uint64_t parent_ms);
 struct recovery_decision recovery_current(const struct node *n);
 /* Add the peers that matter for `out->evidence`, and have not responded. */
 void recovery_list_silent(const struct node *n, struct recovery_report *out);
 /* Call when a hold may have begun or ended. */
 void recovery_wake(struct node *n);
-/* Stops the node on failure, because a restart would forget the change. */
-void recovery_save(struct node *n);
 
 #endif

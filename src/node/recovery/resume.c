@@ -2,15 +2,12 @@
 #include "node/state.h"
 
 #include "admin/methods/gap_values.h"
-#include "backup/rotated.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/network_time.h"
 #include "node/api/diagnosis.h"
 #include "node/epoch/later_epoch.h"
 #include "node/monitor/peer_reports.h"
-#include "node/recovery/gap_notice.h"
-#include "node/recovery/returned_epochs.h"
 
 #include <inttypes.h>
 
@@ -19,7 +16,7 @@
 
 static void describe(const struct node *n, enum doubt evidence, char *out)
 {
-	const struct recovery_state *r = &n->recovery;
+	const struct recovery_state *r = recovery_of(n);
 	const struct {
 		const char *text;
 		uint64_t number;
@@ -48,7 +45,7 @@ static void describe(const struct node *n, enum doubt evidence, char *out)
 	if (evidence == DOUBT_LATER_BACKUP) {
 		diagnosis_append(
 			out, "this node's data lacks blocks of its backup %s",
-			r->backups.later);
+			n->backup_check.later);
 		return;
 	}
 	diagnosis_append(out, "%s", texts[evidence].text);
@@ -171,7 +168,7 @@ static const char *find_obstacle(const struct node *n,
 static bool is_replaying(const struct node *n)
 {
 	const struct ledger_block *last = ledger_last_block(n->ledger);
-	const struct recovery_state *r = &n->recovery;
+	const struct recovery_state *r = recovery_of(n);
 
 	return (r->still_s == 0 || r->height != last->height) &&
 	       clock_span_ms(last->time_ms, network_time_ms()) >
@@ -181,7 +178,7 @@ static bool is_replaying(const struct node *n)
 void recovery_report(void *node, struct recovery_report *out)
 {
 	const struct node *n = node;
-	const struct recovery_state *r = &n->recovery;
+	const struct recovery_state *r = recovery_of(n);
 	const struct recovery_decision d = recovery_current(n);
 	const enum doubt evidence = d.evidence;
 	const bool is_alone = epoch_is_own_quorum(n, &n->voters);
@@ -202,7 +199,7 @@ void recovery_report(void *node, struct recovery_report *out)
 				 "resolves; keep its data, and see the row "
 				 "history of \"bcai-gov health\"",
 				 history_conflict(n));
-	else if (evidence == DOUBT_NONE && r->backups.waits)
+	else if (evidence == DOUBT_NONE && n->backup_check.waits)
 		diagnosis_append(out->text,
 				 "%s; the wait ends automatically, and no "
 				 "confirmation shortens it",
@@ -218,7 +215,7 @@ void recovery_report(void *node, struct recovery_report *out)
 		r->up_s < r->branch_due_s ||
 		(r->lacking_s > 0 && r->lacking_s < RECOVERY_LISTEN_S);
 	if (evidence == DOUBT_NONE) {
-		out->is_pending |= is_replaying(n) || r->backups.waits;
+		out->is_pending |= is_replaying(n) || n->backup_check.waits;
 		return;
 	}
 	if (!r->is_outvoted)
@@ -229,7 +226,7 @@ void recovery_report(void *node, struct recovery_report *out)
 	out->obstacle = find_obstacle(n, out);
 	/* Consensus is about to resume. */
 	if (!out->obstacle && !d.replaces_log && !d.abandons_epochs &&
-	    ((r->saved.is_confirmed && !r->backups.later) ||
+	    ((r->saved.is_confirmed && !n->backup_check.later) ||
 	     (evidence == DOUBT_SIGN_LOG && !r->is_held &&
 	      out->silent_count == 0))) {
 		out->is_pending = true;
@@ -262,7 +259,7 @@ bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 				? "restore that backup (operations/recovery.md)"
 				  ", or abandon its ballots with"
 				: "see");
-	} else if (n->recovery.backups.waits) {
+	} else if (n->backup_check.waits) {
 		diagnosis_append(out, "%s", backup_check_describe_wait(n));
 		return true;
 	} else if (recovery_holds(n)) {
@@ -289,8 +286,6 @@ bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 enum err recovery_resume(void *node, struct err_text *text)
 {
 	struct node *n = node;
-	struct recovery_file *f = &n->recovery.saved;
-	const struct recovery_decision d = recovery_current(n);
 	struct recovery_report report;
 
 	recovery_report(n, &report);
@@ -299,43 +294,6 @@ enum err recovery_resume(void *node, struct err_text *text)
 			       report.obstacle ? report.obstacle : report.text);
 	log_warn(NODE, "the operator resumes signing, although %s",
 		 report.text);
-	f->is_confirmed = d.gives_up_peers;
-	f->replaces_log = d.replaces_log;
-	f->abandons_epochs = d.abandons_epochs;
-	f->is_rolling_back |= d.replaces_log;
-	if (d.abandons_epochs)
-		later_epoch_save(n);
-	f->peer_height = 0;
-	n->recovery.restarts = d.restarts;
-	if (d.records_gap) {
-		backup_begin_series(n->config->data_dir);
-		lost_history_save(n);
-		backup_check_confirm(n);
-	} else {
-		recovery_save(n);
-	}
-	quarantine_review(n, NULL);
-	recovery_wake(n);
+	recovery_deliver(n, (struct recovery_event){.kind = RECOVERY_CONFIRM});
 	return node_stopped_by(n);
-}
-
-enum err recovery_open(struct node *n, struct err_text *text)
-{
-	const struct signlog_identity id = {n->genesis_hash,
-					    *secret_key_public(n->key)};
-	struct recovery_file *f = &n->recovery.saved;
-	const char *dir = n->config->data_dir;
-	uint8_t record[CONSENSUS_LOST_BYTES];
-	enum err e = recovery_file_load(f, dir, text);
-
-	gap_notice_open(n);
-	returned_epochs_open(n);
-	if (e || !f->replaces_log ||
-	    signlog_has_moved(node_path(n, "keys/sign.log")))
-		return e;
-	consensus_lost_record(record);
-	e = recovery_file_replace_log(
-		dir, &id, (struct bytes){record, sizeof(record)}, text);
-	f->replaces_log = false;
-	return e ? e : recovery_file_save(f, dir, text);
 }

@@ -33,9 +33,8 @@ static const struct block_header *new_block(const struct node *n)
 	if (!h || hash_equal(&h->evidence, &BLOCK_GAP_MARK))
 		return h;
 
-	const uint64_t started_ms = clock_span_ms(
-		clock_span_ms(n->recovery.opened_ms, clock_mono_ms()),
-		network_time_ms());
+	const uint64_t started_ms =
+		lost_history_started_ms(n, network_time_ms());
 
 	return h->time_ms >= MIN(rollback_end_ms(n), started_ms) ? h : NULL;
 }
@@ -59,23 +58,20 @@ bool rollback_permits_import(struct node *n, const struct public_key *peer,
 			     const struct block_header *last)
 {
 	const struct block_header *own = new_block(n);
-	const int voter = electorate_find(&n->voters, peer);
-	struct rollback_state *s = &n->recovery.rollback;
+	const struct recovery_offer *offer = &recovery_of(n)->offer;
+	const struct recovery_event ev = {
+		RECOVERY_OFFER, .offer = {*first, clock_mono_ms(),
+					  electorate_find(&n->voters, peer)}};
 
 	if (!own || last->time_ms >= MIN(own->time_ms, rollback_end_ms(n)))
 		return true;
 	if (precedes_branch(n, last->time_ms))
 		return true;
-	if (!hash_equal(&s->offered, first))
-		*s = (struct rollback_state){.offered = *first,
-					     .offered_ms = clock_mono_ms(),
-					     .discards_log = s->discards_log};
-	if (voter >= 0)
-		voter_set_add(&s->suppliers, (uint32_t)voter);
+	recovery_deliver_unobserved(n, &ev);
 
-	struct voter_set against = s->suppliers;
+	struct voter_set against = offer->suppliers;
 
-	if (clock_mono_ms() >= s->offered_ms + NOTARIZATION_MS &&
+	if (clock_mono_ms() >= offer->since_ms + NOTARIZATION_MS &&
 	    consensus_last_own_finalize(n->consensus) ==
 		    consensus_root(n->consensus)->view)
 		voter_set_add(&against, n->me);
@@ -105,19 +101,16 @@ static bool has_abandoned_vote(const struct node *n)
  * its votes of this history from the other validators. */
 bool rollback_discards_log(struct node *n, bool has_imported)
 {
-	struct recovery_state *r = &n->recovery;
+	const struct recovery_event ev = {.kind = RECOVERY_LOG_ABANDONED};
 
 	/* Only these steps reveal the log's votes. Checking others would let
 	 * each replayed vote cause a restart. */
-	if (r->rollback.discards_log ||
+	if (n->recovery.discards_log ||
 	    !(has_imported || n->signed_before.list) || !has_abandoned_vote(n))
-		return r->rollback.discards_log;
+		return n->recovery.discards_log;
 	log_warn(NODE, "keys/sign.log has votes of an abandoned history; "
 		       "restarting with a new sign log");
-	r->rollback.discards_log = r->restarts = r->saved.replaces_log = true;
-	/* The node may have made backups of that history after the gap. */
-	backup_check_confirm(n);
-	recovery_save(n);
+	recovery_deliver_unobserved(n, &ev);
 	return true;
 }
 

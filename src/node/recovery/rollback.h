@@ -9,17 +9,9 @@
 #define BCAI_NODE_RECOVERY_ROLLBACK_H
 
 #include "consensus/block.h"
-#include "consensus/electorate.h"
+#include "crypto/sign.h"
 
 struct node;
-
-struct rollback_state {
-	/* The validators that have served this abandoned block. */
-	struct hash offered;
-	uint64_t offered_ms; /* monotonic; of the first offer */
-	struct voter_set suppliers;
-	bool discards_log;
-};
 
 /* The end of the last gap that this node knows, or 0. Blocks of this time or
  * later belong to the new history. */

@@ -82,6 +82,75 @@ def test_restored_server_without_its_observer(context, evidence):
     assert pathlib.Path(node.folder, "keys/sign.log.abandoned").exists()
 
 
+def restart(node, ready=True):
+    node.kill()
+    node.start(ready=ready)
+
+
+def test_only_validator_restarts_after_a_rollback(context):
+    """No restart needs the operator or adds a gap, although the observer keeps the abandoned blocks."""
+    net = context.network(validators=1, observers=1)
+    node, observer = net.nodes
+    own, backup = at(net, node.folder), f"{context.folder}/backup"
+    own("peer", "add", observer.node_id)
+    pay(node)
+    own("backup", "create", backup)
+    for _ in range(40):
+        pay(observer)
+    for each in net.nodes:
+        each.stop()
+    own("restore", backup, "--replace")
+    own("key", "recover-sign-log", "--replace", "--yes")
+    node.start(ready=False)
+    restart(node, ready=False)
+    assert resume(node, "--yes")["confirmed"]
+    restart(node)
+    pay(node)
+    gap = node.status()["restored_ms"]
+    node.stop()
+    observer.start(ready=False)
+    for _ in "before the first comparison", "after it":
+        node.start()
+        wait_until("the histories are compared", 60, pathlib.Path(node.folder, "abandoned-peers").exists)
+        pay(node)
+        assert node.height() < observer.height()
+        assert node.status()["restored_ms"] == gap
+        node.kill()
+
+
+def test_four_validators_restart_after_a_rollback(context):
+    """Each step of a rollback can be followed by a restart of all validators."""
+    net = context.network(validators=4)
+    first = net.nodes[0]
+    pay(first)
+    for node in net.nodes:
+        at(net, node.folder)("backup", "create", f"{node.folder}.backup")
+    pay(first)
+    for node in net.nodes:
+        node.stop()
+    for node in net.nodes:
+        at(net, node.folder)("restore", f"{node.folder}.backup", "--replace")
+        at(net, node.folder)("key", "recover-sign-log", "--replace", "--yes")
+        node.start(ready=False)
+
+    def restart_all():
+        for node in net.nodes:
+            node.kill()
+        for node in net.nodes:
+            node.start(ready=False)
+
+    restart_all()
+    await_gap(first)
+    gap = first.status()["restored_ms"]
+    for _ in "before the first transaction", "after it":
+        restart_all()
+        for node in net.nodes:
+            node.wait_ready(60)
+        pay(first)
+        assert first.status()["restored_ms"] == gap
+    nobody_contradicts(net)
+
+
 def test_votes_on_a_second_history(context):
     """A closed vote keeps its result, an open vote restarts, and both report the loss from the fork on."""
     club = Club(context, observers=1, params=["standard.voting_ms=1h"])

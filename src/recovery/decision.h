@@ -1,11 +1,23 @@
 /* The recovery decision of a validator: its gravest evidence, its permission to
- * sign, and the risk and effects of a confirmation. SPEC consensus 16.
- *
- * Pure: doubt.c collects the facts, and carries out the decision. */
-#ifndef BCAI_NODE_RECOVERY_DECISION_H
-#define BCAI_NODE_RECOVERY_DECISION_H
+ * sign, and the risk and effects of a confirmation. SPEC consensus 16. */
+#ifndef BCAI_RECOVERY_DECISION_H
+#define BCAI_RECOVERY_DECISION_H
 
-#include "admin/recovery_report.h"
+#include <stdbool.h>
+#include <stdint.h>
+
+enum doubt {
+	DOUBT_NONE,
+	DOUBT_NO_SIGN_LOG,
+	DOUBT_SIGN_LOG,	    /* it was replaced, or lacks a vote */
+	DOUBT_LATER_BACKUP, /* of `backup rotate` */
+	DOUBT_PEER_AHEAD,   /* of a node that is a quorum alone */
+	DOUBT_CONFLICT,	    /* this key has certified another block */
+	DOUBT_LOST_BLOCKS,  /* no peer serves a certified block */
+	DOUBT_LATER_SET,    /* an epoch proof */
+};
+
+enum recovery_risk { RISK_NONE, RISK_DOUBLE_SIGN, RISK_ROLLBACK };
 
 enum recovery_role {
 	ROLE_OBSERVER,
@@ -14,6 +26,10 @@ enum recovery_role {
 	ROLE_OWN_QUORUM, /* a quorum alone, in a set of several validators */
 	ROLE_ONLY_VALIDATOR,
 };
+
+bool recovery_is_validator(enum recovery_role role);
+/* Whether the node is a quorum alone. */
+bool recovery_is_alone(enum recovery_role role);
 
 /* The time for which the node's height has not changed. */
 enum recovery_quiet {
@@ -48,8 +64,9 @@ struct recovery_facts {
 	bool has_disconnected_peer; /* that is configured, and no validator */
 
 	/* Time. */
-	bool has_listened; /* since the start of the process */
-	bool is_applying;  /* finalised blocks are waiting */
+	bool has_listened;   /* since the start of the process */
+	bool awaits_backups; /* the search for later backups is running */
+	bool is_applying;    /* finalised blocks are waiting */
 	enum recovery_quiet quiet;
 };
 

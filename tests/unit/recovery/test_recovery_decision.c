@@ -1,5 +1,5 @@
 /* The recovery decision, for every combination of its facts. */
-#include "node/recovery/decision.h"
+#include "recovery/decision.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,13 +1,13 @@
-#include "node/recovery/decision.h"
+#include "recovery/decision.h"
 
-static bool is_validator(const struct recovery_facts *f)
+bool recovery_is_validator(enum recovery_role role)
 {
-	return f->role != ROLE_OBSERVER && f->role != ROLE_WITHOUT_LOG;
+	return role != ROLE_OBSERVER && role != ROLE_WITHOUT_LOG;
 }
 
-static bool is_alone(const struct recovery_facts *f)
+bool recovery_is_alone(enum recovery_role role)
 {
-	return f->role == ROLE_OWN_QUORUM || f->role == ROLE_ONLY_VALIDATOR;
+	return role == ROLE_OWN_QUORUM || role == ROLE_ONLY_VALIDATOR;
 }
 
 /* No other validator can contradict a quorum alone, so weaker signs count. */
@@ -25,14 +25,14 @@ static enum doubt find_evidence(const struct recovery_facts *f)
 {
 	if (f->has_later_set)
 		return DOUBT_LATER_SET;
-	if (!is_validator(f))
+	if (!recovery_is_validator(f->role))
 		return f->role == ROLE_WITHOUT_LOG ? DOUBT_NO_SIGN_LOG
 						   : DOUBT_NONE;
 	if (f->lacks_blocks)
 		return DOUBT_LOST_BLOCKS;
 	if (f->has_conflict)
 		return DOUBT_CONFLICT;
-	if (is_alone(f))
+	if (recovery_is_alone(f->role))
 		return evidence_alone(f);
 	if (f->has_later_copy)
 		return DOUBT_LATER_BACKUP;
@@ -84,9 +84,10 @@ bool recovery_stops_signing(const struct recovery_facts *f)
 
 static bool may_sign(const struct recovery_facts *f, enum doubt evidence)
 {
-	if (!is_validator(f) || recovery_stops_signing(f))
+	if (!recovery_is_validator(f->role) || recovery_stops_signing(f))
 		return false;
-	return is_alone(f) ? may_sign_alone(f, evidence) : f->has_listened;
+	return recovery_is_alone(f->role) ? may_sign_alone(f, evidence)
+					  : f->has_listened;
 }
 
 /* Within the tolerance, the other validators have every finalised block. */
@@ -94,7 +95,8 @@ static enum recovery_risk find_risk(const struct recovery_facts *f,
 				    enum doubt evidence)
 {
 	return (evidence == DOUBT_SIGN_LOG || evidence == DOUBT_NO_SIGN_LOG) &&
-			       !is_alone(f) && !f->exceeds_tolerance
+			       !recovery_is_alone(f->role) &&
+			       !f->exceeds_tolerance
 		       ? RISK_DOUBLE_SIGN
 		       : RISK_ROLLBACK;
 }
@@ -110,15 +112,17 @@ struct recovery_decision recovery_decide(const struct recovery_facts *f)
 	if (evidence == DOUBT_NONE || f->is_outvoted)
 		return d;
 	d.risk = find_risk(f, evidence);
-	d.gives_up_peers = is_alone(f) || evidence == DOUBT_SIGN_LOG;
+	d.gives_up_peers =
+		recovery_is_alone(f->role) || evidence == DOUBT_SIGN_LOG;
 	d.abandons_epochs = evidence == DOUBT_LATER_SET;
 	/* The log has the finalization of an epoch proof, too. */
-	d.replaces_log = is_validator(f) &&
+	d.replaces_log = recovery_is_validator(f->role) &&
 			 (evidence == DOUBT_LOST_BLOCKS || d.abandons_epochs);
 	/* Only a restart makes every module forget the abandoned blocks. */
 	d.restarts = d.replaces_log || d.abandons_epochs ||
 		     evidence == DOUBT_PEER_AHEAD;
-	d.records_gap = is_validator(f) && d.risk == RISK_ROLLBACK;
+	d.records_gap =
+		recovery_is_validator(f->role) && d.risk == RISK_ROLLBACK;
 	return d;
 }
 
