@@ -10,6 +10,7 @@ libbase_a_SOURCES = \
 	src/base/clock_sync.c src/base/clock_sync.h \
 	src/base/network_time.c src/base/network_time.h \
 	src/base/container.c src/base/container.h \
+	src/base/data_files.c src/base/data_files.h \
 	src/base/decimal.c src/base/decimal.h \
 	src/base/descriptors.c src/base/descriptors.h \
 	src/base/error.c src/base/error.h \

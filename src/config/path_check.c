@@ -1,8 +1,10 @@
 #include "config/path_check.h"
 
+#include "base/data_files.h"
 #include "base/files.h"
 
 #include <errno.h>
+#include <fnmatch.h>
 #include <libgen.h>
 #include <stdio.h>
 #include <string.h>
@@ -67,43 +69,60 @@ enum err path_check_parent(const char *key, const char *path,
 					"absolute path");
 }
 
+static bool have_same_parent(const struct entry *a, const struct entry *b)
+{
+	struct stat x, y;
+
+	return stat(a->parent, &x) == 0 && stat(b->parent, &y) == 0 &&
+	       x.st_dev == y.st_dev && x.st_ino == y.st_ino;
+}
+
 static bool is_same(const char *path, const char *other)
 {
 	struct entry a, b;
-	struct stat x, y;
+	struct stat st;
 
 	/* A terminal can serve as both input and output. */
 	if (!path[0] || !other[0] ||
-	    (stat(path, &x) == 0 && S_ISCHR(x.st_mode)))
+	    (stat(path, &st) == 0 && S_ISCHR(st.st_mode)))
 		return false;
 	resolve(&a, path);
 	resolve(&b, other);
-	return strcmp(a.name, b.name) == 0 && stat(a.parent, &x) == 0 &&
-	       stat(b.parent, &y) == 0 && x.st_dev == y.st_dev &&
-	       x.st_ino == y.st_ino;
+	return strcmp(a.name, b.name) == 0 && have_same_parent(&a, &b);
+}
+
+/* Only the last component of `pattern` can have wildcards. */
+static bool matches(const char *path, const char *pattern)
+{
+	struct entry a, b;
+
+	resolve(&a, path);
+	split(&b, pattern);
+	return fnmatch(b.name, a.name, 0) == 0 && have_same_parent(&a, &b);
+}
+
+/* The socket and the log are the entries that these settings may name. */
+static bool is_output(const struct data_file *f)
+{
+	return strcmp(f->pattern, "admin.sock") == 0 ||
+	       strcmp(f->pattern, "log") == 0;
 }
 
 static enum err check_own_files(const char *key, const char *path,
 				const char *dir, struct err_text *text)
 {
-	static const char *const NAMES[] = {
-		"genesis.json",	  "config.yaml",
-		"audit.log",	  "anchors.log",
-		"peers.json",	  "alerts.json",
-		"LOCK",		  "ports",
-		"reserve",	  "db",
-		"snapshots",	  "keys/node.key",
-		"keys/chain.key", "keys/payer.key",
-		"keys/sign.log",
-	};
 	char own[FILE_PATH_BYTES];
 
-	for (size_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++) {
-		if (!file_path(own, dir, NAMES[i]) && is_same(path, own))
+	for (const struct data_file *f = DATA_FILES; path[0] && f->pattern;
+	     f++) {
+		if (is_output(f) || file_path(own, dir, f->pattern))
+			continue;
+		if (strpbrk(f->pattern, "*[") ? matches(path, own)
+					      : is_same(path, own))
 			return err_set(text, ERR_CONFIG,
 				       "%s: the node uses this path for its "
 				       "own %s; choose another path",
-				       key, NAMES[i]);
+				       key, f->pattern);
 	}
 	return ERR_OK;
 }

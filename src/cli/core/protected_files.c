@@ -1,6 +1,7 @@
 #include "cli/core/protected_files.h"
 
 #include "backup/format.h"
+#include "base/data_files.h"
 #include "base/files.h"
 #include "crypto/key_file.h"
 #include "crypto/sign.h"
@@ -27,68 +28,6 @@ static bool matches(const char *const *patterns, const char *name)
 	return *patterns != NULL;
 }
 
-bool protected_is_node_entry(const char *name)
-{
-	static const char *const NAMES[] = {"LOCK",
-					    "abandoned-epochs",
-					    "admin.sock",
-					    "alerts.json",
-					    "anchors.checked",
-					    "anchors.log",
-					    "audit.log",
-					    "backed-up",
-					    "backed-up-keys",
-					    "clock-synchronised",
-					    "started-private",
-					    "backup-check.json",
-					    "backup-state.json",
-					    "backup.pass",
-					    "backup.pass.not-copied",
-					    "before-wipe",
-					    "before-wipe-[0-9]",
-					    "before-wipe-[0-9][0-9]",
-					    "before-reset*",
-					    "before-restore",
-					    "before-restore-[0-9]",
-					    "before-restore-[0-9][0-9]",
-					    "chain-[0-9]*.foreign",
-					    "chain-[0-9]*.forged",
-					    "chain-[0-9]*.journal",
-					    "chain-[0-9]*.mark",
-					    "config.yaml",
-					    "db",
-					    "db.rescued-[0-9]*",
-					    "db.rescuing",
-					    "earlier-gap",
-					    "returned-epochs",
-					    "from-genesis",
-					    "genesis.json",
-					    "history-gap",
-					    "recovery",
-					    "joining",
-					    "known",
-					    "later-epochs",
-					    "log",
-					    "mail",
-					    "own-batches",
-					    "peers.json",
-					    "peers.json.damaged",
-					    "ports",
-					    "public-url.json",
-					    "rehearsal",
-					    "reserve",
-					    "restoring",
-					    "signed-epochs",
-					    "site-files",
-					    "snapshots",
-					    "standby.json",
-					    "stopped",
-					    "stopped.spare",
-					    NULL};
-
-	return matches(NAMES, name);
-}
-
 /* --- By location --- */
 
 static bool is_data_dir(const char *dir)
@@ -113,7 +52,7 @@ static bool is_in_node(char *path)
 		return true;
 	for (; slash; slash = strrchr(path, '/')) {
 		*slash = '\0';
-		if (protected_is_node_entry(slash + 1) && is_data_dir(path))
+		if (data_file_find("", slash + 1) && is_data_dir(path))
 			return true;
 	}
 	return false;

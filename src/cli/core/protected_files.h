@@ -5,12 +5,6 @@
 
 #include "base/error.h"
 
-#include <stdbool.h>
-
-/* Whether a node or a command creates an entry of this name directly in a data
- * directory. The key directory does not count: it also has users' keys. */
-bool protected_is_node_entry(const char *name);
-
 /* ERR_FILE_EXISTS if `path`, or the target of that link, is protected or cannot
  * be read. */
 enum err protected_check(const char *path, struct err_text *text) MUST_USE;

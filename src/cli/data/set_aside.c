@@ -11,15 +11,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-bool set_aside_has_name(const char *name)
-{
-	return strncmp(name, SET_ASIDE_NAME, strlen(SET_ASIDE_NAME)) == 0 ||
-	       strncmp(name, UNPACK_OLD_FOLDER, strlen(UNPACK_OLD_FOLDER)) == 0;
-}
-
 static int is_set_aside(const struct dirent *f)
 {
-	return set_aside_has_name(f->d_name);
+	const char *name = f->d_name;
+
+	return strncmp(name, SET_ASIDE_NAME, strlen(SET_ASIDE_NAME)) == 0 ||
+	       strncmp(name, UNPACK_OLD_FOLDER, strlen(UNPACK_OLD_FOLDER)) == 0;
 }
 
 static void add_part(json_t *list, const char *data_dir, const char *part)

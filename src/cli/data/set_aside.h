@@ -5,12 +5,10 @@
 #define BCAI_CLI_DATA_SET_ASIDE_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 /* The name of the first wipe's directory. Later wipes append "-2", "-3", … */
 #define SET_ASIDE_NAME "before-wipe"
 
-bool set_aside_has_name(const char *name);
 /* Add the field `set_aside`, a list of {path, bytes}, unless it is empty. */
 void set_aside_put(json_t *result, const char *data_dir);
 /* Print that field, if present, and how to free the space. */

@@ -64,6 +64,22 @@ static void put_entries(FILE *out, const struct doc_entry *entries)
 	}
 }
 
+static void put_data_files(FILE *out)
+{
+	fputs(".SH FILES\nAll paths are relative to the data directory.\n",
+	      out);
+	for (enum data_scope scope = 0; scope < DATA_SCOPES; scope++) {
+		fputs(".PP\n", out);
+		put_paragraph(out, DOC_DATA_SCOPES[scope]);
+		for (const struct data_file *f = DATA_FILES; f->pattern; f++) {
+			if (f->scope != scope)
+				continue;
+			begin_entry(out, f->pattern, f->doc);
+			fputs(".\n", out);
+		}
+	}
+}
+
 static void put_options(FILE *out, const struct cli_option *options)
 {
 	for (; options->name; options++) {
@@ -228,7 +244,6 @@ void manual_daemon(FILE *out)
 	put_entries(out, DOC_DAEMON_EXITS);
 	fputs(".SH ENVIRONMENT\n", out);
 	put_entries(out, DOC_DAEMON_ENVIRONMENT);
-	fputs(".SH FILES\nThe data directory contains:\n", out);
-	put_entries(out, DOC_DAEMON_FILES);
+	put_data_files(out);
 	fputs(".SH SEE ALSO\n.BR bcai\\-gov (1)\n", out);
 }

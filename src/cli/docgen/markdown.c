@@ -78,6 +78,21 @@ static void put_entries(FILE *out, const char *title, const char *term,
 	}
 }
 
+static void put_data_files(FILE *out)
+{
+	fputs("\n## Files in the data directory\n", out);
+	for (enum data_scope scope = 0; scope < DATA_SCOPES; scope++) {
+		put_paragraph(out, DOC_DATA_SCOPES[scope]);
+		put_header(out, "file");
+		for (const struct data_file *f = DATA_FILES; f->pattern; f++) {
+			if (f->scope != scope)
+				continue;
+			begin_row(out, f->pattern, f->doc);
+			fputs(" |\n", out);
+		}
+	}
+}
+
 static void put_options(FILE *out, const struct cli_option *options)
 {
 	if (options->name)
@@ -234,6 +249,5 @@ void markdown_configuration(FILE *out)
 	put_entries(out, "Environment", "variable", DOC_DAEMON_ENVIRONMENT);
 	put_entries(out, "Signals", "signal", DOC_DAEMON_SIGNALS);
 	put_entries(out, "Exit codes", "code", DOC_DAEMON_EXITS);
-	put_entries(out, "Files in the data directory", "file",
-		    DOC_DAEMON_FILES);
+	put_data_files(out);
 }

@@ -131,73 +131,18 @@ const struct doc_entry DOC_DAEMON_ENVIRONMENT[] = {
 	 "either, the daemon prompts on the terminal"},
 	{NULL, NULL}};
 
-const struct doc_entry DOC_DAEMON_FILES[] = {
-	{"genesis.json", "Genesis, which defines the network"},
-	{"config.yaml", "Configuration. The Debian package makes it a link to "
-			"/etc/bcai-gov/config.yaml"},
-	{"alerts.json", "Delivery state of alerts: sent or pending"},
-	{"keys/node.key", "Node key"},
-	{"keys/chain.key",
-	 "EVM key with which a validator signs for the chains in main_chain"},
-	{"keys/chain.retired-ADDRESS.key",
-	 "Chain key that key rotate has replaced. The validator signs with it "
-	 "until every gateway has rotated"},
-	{"keys/payer.key", "EVM key that pays for gas on those chains"},
-	{"keys/sign.log",
-	 "Sign log: the write-ahead log of signed votes, which prevents double "
-	 "signing. While the key is in use, never delete this file or restore "
-	 "an older copy"},
-	{"keys/trustee-PROPOSAL.seed",
-	 "This node's secret for a running hidden vote. It is in no backup, "
-	 "and the node erases it when the vote ends"},
-	{"db", "Blocks and state"},
-	{"snapshots", "State snapshots taken at checkpoints, for joining nodes "
-		      "and for backups"},
-	{"stopped",
-	 "Reason why the node stopped itself, kept until the next start"},
-	{"backed-up", "Time of the last backup that was written and verified"},
-	{"backed-up-keys",
-	 "Mark of a backup with the keys; contains the address of its chain "
-	 "key, if any"},
-	{"clock-synchronised", "Mark that this machine has had a synchronised "
-			       "clock, for clock_jumps: auto"},
-	{"backup.pass",
-	 "Passphrase of the backups, unless a command is given another"},
-	{"backup.pass.not-copied",
-	 "Mark that the package's timer has created backup.pass; delete the "
-	 "mark once another machine has a copy of the passphrase"},
-	{"backup-check.json", "Later backups that backup_list has named, and "
-			      "those that the operator has dismissed"},
-	{"backup-state.json",
-	 "Result of the last \"backup rotate\" and its copy"},
-	{"site-files/", "Further files for backups with keys, such as the "
-			"credentials of backup_copy"},
-	{"started-private",
-	 "Mark that a flag or the environment made the last start private, so "
-	 "that backups are encrypted even if config.yaml says public"},
-	{"site-files/private",
-	 "Marker that makes http.access default to members, and "
-	 "strangers to refuse"},
-	{"standby.json", "Marker of a restored site that sends no mail and "
-			 "copies no backup yet"},
-	{"public-url.json", "URL that setup recorded, which doctor checks"},
-	{"peers.json", "Address book of peers"},
-	{"audit.log", "Hash-chained log of the changes requested through the "
-		      "admin socket, and of who requested them"},
-	{"anchors.log",
-	 "Hash-chained log of anchors, in a network without a main chain"},
-	{"anchors.checked", "Position up to which the main chain's anchors "
-			    "were compared with the ledger; safe to delete"},
-	{"chain-ID.*", "Transactions sent to the EVM chain with this ID, the "
-		       "position up to which the chain has been read, and "
-		       "records of forged messages"},
-	{"mail", "Settings, address lists and journal of bcai-gov mail; in "
-		 "backups only together with the keys"},
-	{"admin.sock", "Admin socket, or a link to it while the node runs with "
-		       "the setting socket"},
-	{"before-reset*", "Data directories of earlier networks, which join "
-			  "--reset has moved aside"},
-	{NULL, NULL}};
+const char *const DOC_DATA_SCOPES[DATA_SCOPES] = {
+	[DATA_NETWORK] = "The following files belong to one network. Both "
+			 "\"setup --successor-of\" and \"join --reset\" move "
+			 "them into a subdirectory.",
+	[DATA_COMMUNITY] = "A successor network keeps the following files, but "
+			   "\"join --reset\" moves them with the old network.",
+	[DATA_SITE] = "The following files stay in place when the network "
+		      "changes.",
+	[DATA_ARCHIVE] = "The following subdirectories are the data "
+			 "directories of earlier networks. No command moves or "
+			 "deletes them.",
+};
 
 /* --- Settings --- */
 

@@ -3,6 +3,8 @@
 #ifndef BCAI_CLI_DOCGEN_TABLES_H
 #define BCAI_CLI_DOCGEN_TABLES_H
 
+#include "base/data_files.h"
+
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -35,7 +37,8 @@ extern const struct doc_entry DOC_DAEMON_OPTIONS[];
 extern const struct doc_entry DOC_DAEMON_SIGNALS[];
 extern const struct doc_entry DOC_DAEMON_EXITS[];
 extern const struct doc_entry DOC_DAEMON_ENVIRONMENT[];
-extern const struct doc_entry DOC_DAEMON_FILES[];
+/* The introduction to the rows of DATA_FILES that have each scope. */
+extern const char *const DOC_DATA_SCOPES[DATA_SCOPES];
 extern const struct doc_section DOC_SETTINGS[];
 
 #define DOC_VALUE_BYTES 96

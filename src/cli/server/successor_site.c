@@ -1,5 +1,6 @@
 #include "cli/server/successor_site.h"
 
+#include "base/data_files.h"
 #include "cli/data/backup_verify.h"
 #include "cli/data/db_check.h"
 #include "cli/power/founding.h"
@@ -11,15 +12,9 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <fnmatch.h>
 #include <string.h>
 
-/* Patterns of the files that belong to one network. */
-#define KEY_FILES "@(node.key|sign.*|trustee-*)"
-#define LEDGER_FILES                                                           \
-	"@(db|snapshots|joining|from-genesis|peers.json|audit.log*|"           \
-	"anchors.log*|alerts.json|chain-[0-9]*|recovery|sole-validator|"       \
-	"history-gap|*-epochs|backed-up*|stopped)"
+#define GENESIS "genesis.json"
 
 static const char ARCHIVE_CONFIG[] =
 	"role: observer\nstrangers: refuse\nhttp.access: members\n";
@@ -124,11 +119,23 @@ enum err successor_site_plan(struct server *s, struct err_text *text)
 	return e;
 }
 
-static enum err move_matching(const char *from, const char *to,
-			      const char *pattern, struct err_text *text)
+static enum err move_entry(const char *from, const char *to, const char *name,
+			   struct err_text *text)
 {
 	char before[FILE_PATH_BYTES];
 	char after[FILE_PATH_BYTES];
+	enum err e = file_path(before, from, name);
+
+	if (!e)
+		e = file_path(after, to, name);
+	return e ? e : file_move(before, after, text);
+}
+
+/* Move the network's entries except its genesis. `part` is the name of `from`
+ * in the data directory. */
+static enum err move_entries(const char *from, const char *to, const char *part,
+			     struct err_text *text)
+{
 	enum err e = ERR_OK;
 	DIR *dir = opendir(from);
 
@@ -137,19 +144,16 @@ static enum err move_matching(const char *from, const char *to,
 			       ? ERR_OK
 			       : file_fail(text, errno, "open directory", from);
 	for (struct dirent *f = readdir(dir); f && !e; f = readdir(dir)) {
-		if (fnmatch(pattern, f->d_name, FNM_EXTMATCH) != 0)
-			continue;
-		e = file_path(before, from, f->d_name);
-		if (!e)
-			e = file_path(after, to, f->d_name);
-		if (!e)
-			e = file_move(before, after, text);
+		if (data_file_is(part, f->d_name, DATA_NETWORK) &&
+		    strcmp(f->d_name, GENESIS) != 0)
+			e = move_entry(from, to, f->d_name, text);
 	}
 	closedir(dir);
 	return e;
 }
 
-/* The key moves first, so that the old node cannot start without its ledger. */
+/* The key moves first, so that the old node cannot start without its ledger.
+ * The genesis moves last, so that a repetition finds the old network. */
 static enum err move_network(const struct server *s, const char *archive,
 			     struct err_text *text)
 {
@@ -165,10 +169,10 @@ static enum err move_network(const struct server *s, const char *archive,
 	if (!e)
 		e = setup_folder(path, text);
 	if (!e)
-		e = move_matching(s->keys, path, KEY_FILES, text);
+		e = move_entries(s->keys, path, "keys", text);
 	if (!e)
-		e = move_matching(dir, archive, LEDGER_FILES, text);
-	return e ? e : move_matching(dir, archive, "genesis.json", text);
+		e = move_entries(dir, archive, "", text);
+	return e ? e : move_entry(dir, archive, GENESIS, text);
 }
 
 enum err successor_site_make_way(struct server *s, struct err_text *text)

@@ -2,14 +2,13 @@
 
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
-#include "cli/core/protected_files.h"
+#include "base/data_files.h"
 #include "cli/setup/data_dir.h"
 #include "config/config.h"
 #include "config/privacy.h"
 
 #include <dirent.h>
 #include <errno.h>
-#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -103,30 +102,18 @@ static enum err move_entry(const char *dir, const char *aside, const char *name,
 	return file_move(from, to, text);
 }
 
-static bool matches(const char *const *patterns, const char *name)
+static int moves_before_genesis(const struct dirent *entry)
 {
-	while (*patterns && fnmatch(*patterns, name, 0) != 0)
-		patterns++;
-	return *patterns != NULL;
-}
+	const char *name = entry->d_name;
 
-static int is_network_data(const struct dirent *entry)
-{
-	static const char *const STAYING[] = {
-		"LOCK",	      "config.yaml",   "backup.pass", "log",
-		"site-files", "before-reset*", GENESIS,	      NULL};
-
-	return protected_is_node_entry(entry->d_name) &&
-	       !matches(STAYING, entry->d_name);
+	return (data_file_is("", name, DATA_NETWORK) ||
+		data_file_is("", name, DATA_COMMUNITY)) &&
+	       strcmp(name, GENESIS) != 0;
 }
 
 static int is_member_key(const struct dirent *entry)
 {
-	static const char *const OF_NODE[] = {"node.key", "chain.*", "payer.*",
-					      NULL};
-
-	return fnmatch("*.key", entry->d_name, 0) == 0 &&
-	       !matches(OF_NODE, entry->d_name);
+	return data_file_is("keys", entry->d_name, DATA_SITE);
 }
 
 static enum err copy_entry(const char *from_dir, const char *to_dir,
@@ -208,7 +195,8 @@ enum err join_reset_set_aside(const struct cli *cli, const struct genesis *next,
 	if (!e)
 		e = move_keys(dir, aside, text);
 	if (!e)
-		e = for_entries(dir, aside, is_network_data, move_entry, text);
+		e = for_entries(dir, aside, moves_before_genesis, move_entry,
+				text);
 	if (!e)
 		e = move_entry(dir, aside, GENESIS, text);
 	if (!e)

@@ -6,9 +6,10 @@
  * that hash. The other files of a node are recognised by their names. */
 #include "cli/testnet/internal.h"
 
+#include "backup/unpack.h"
 #include "base/assert.h"
+#include "base/data_files.h"
 #include "base/hex.h"
-#include "cli/core/protected_files.h"
 #include "cli/data/set_aside.h"
 #include "db/snapshot_file.h"
 #include "storage/store_wipe.h"
@@ -301,16 +302,21 @@ static enum err remove_keys(const struct network *net, struct err_text *text)
 	return e;
 }
 
+/* A directory with a similar name may be the user's own copy. */
 static bool is_set_aside(const char *entry)
 {
-	return set_aside_has_name(entry) && protected_is_node_entry(entry);
+	return fnmatch("@(" SET_ASIDE_NAME "|" UNPACK_OLD_FOLDER ")"
+		       "?(-[0-9]|-[0-9][0-9])",
+		       entry, FNM_EXTMATCH) == 0;
 }
 
+/* An archive may have a user's keys. */
 static bool is_other_node_entry(const char *entry)
 {
-	return strcmp(entry, "db") != 0 &&
-	       strcmp(entry, SNAPSHOT_FOLDER) != 0 && !is_set_aside(entry) &&
-	       protected_is_node_entry(entry);
+	const struct data_file *f = data_file_find("", entry);
+
+	return f && f->scope != DATA_ARCHIVE && strcmp(entry, "db") != 0 &&
+	       strcmp(entry, SNAPSHOT_FOLDER) != 0;
 }
 
 static enum err remove_store(const char *dir, const char *name,

@@ -79,6 +79,8 @@ def test_check_fails_where_a_start_fails(context):
               f"passphrase_file={folder}/notes")
     (folder / "log").symlink_to("keys/sign.log")
     both_fail("its own keys/sign.log", "log_file=node/log")
+    both_fail("its own recovery", "log_file=node/recovery")
+    both_fail("its own keys/trustee-", "log_file=node/keys/trustee-1.seed")
     (folder / "lost").symlink_to("unmounted/log")
     both_fail("log_file", "log_file=node/lost")
     both_fail('needs the key "chain"', main_chain(f"http://{free}"))

@@ -83,7 +83,8 @@ def test_testnet_own_files(context):
         here.cli("key", "new", "later", "--keys", str(net / "node0" / "keys"), expect=0)
         (net / "keys" / "henry_dao.key").write_text("another key")
         similar = {"node0/chain-1.notes", "node0/before-wipe.txt", "node0/db/ledger.backup",
-                   "node0/db/before-wipe/notes", "node0/snapshots/before-restore/notes"}
+                   "node0/db/before-wipe/notes", "node0/snapshots/before-restore/notes",
+                   "node0/db/before-wipe-mine/CURRENT", "node0/before-reset/keys/mine.key"}
         set_aside = {"node0/db/before-wipe/CURRENT", "node0/db/before-restore/CURRENT",
                      "node0/snapshots/before-restore/7"}
         for name in similar | set_aside:
