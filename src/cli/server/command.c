@@ -284,6 +284,17 @@ static uint64_t wait_ms(const struct cli *cli)
 	return cli->timeout_given ? cli->timeout_ms : WAIT_MS;
 }
 
+/* The node trusts the date of the genesis, so it cannot detect this mistake. */
+static void check_founding_date(const struct server *s)
+{
+	if (clock_sync_query() == CLOCK_SYNC_NO)
+		add_finding_warning(
+			s->steps, "clock",
+			"not synchronised; if %s is in the future, correct the "
+			"clock and found the network again before anyone joins",
+			show_time(clock_wall_ms()));
+}
+
 static bool write_files(struct server *s)
 {
 	struct err_text text = {""};
@@ -302,6 +313,8 @@ static bool write_files(struct server *s)
 	add_finding(s->steps, "network", true, "%s in %.200s; genesis hash %s",
 		    s->is_founded ? "already founded" : "founded",
 		    s->cli->data_dir, hash_text);
+	if (!s->is_founded)
+		check_founding_date(s);
 	return true;
 }
 

@@ -3,8 +3,6 @@
 
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
-#include "base/clock.h"
-#include "base/clock_sync.h"
 #include "base/hex.h"
 #include "base/text.h"
 #include "cli/core/render.h"
@@ -506,17 +504,6 @@ static enum err record_site(const struct server *s, struct err_text *text)
 	return e ? e : public_url_record(s->cli, s->url, s->steps, text);
 }
 
-/* The node trusts the date of the genesis, so it cannot detect this mistake. */
-static void check_founding_date(const struct server *s)
-{
-	if (clock_sync_has_service() && clock_sync_query() == CLOCK_SYNC_NO)
-		add_finding_warning(
-			s->steps, "clock",
-			"not synchronised; if %s is in the future, correct the "
-			"clock and found the network again before anyone joins",
-			show_time(clock_wall_ms()));
-}
-
 enum err server_write(struct server *s, struct err_text *text)
 {
 	const bool is_new = !s->is_founded;
@@ -528,8 +515,6 @@ enum err server_write(struct server *s, struct err_text *text)
 		e = file_remove_tree(s->cli->data_dir, STANDBY_FILE, text);
 	if (!e && !s->is_configured)
 		e = write_config(s, text);
-	if (!e && !s->is_founded)
-		check_founding_date(s);
 	if (!e && !s->is_founded)
 		e = found(s, text);
 	if (!e && !s->domain.is_trial)
