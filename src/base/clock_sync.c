@@ -1,7 +1,6 @@
 #include "base/clock_sync.h"
 
 #include <sys/timex.h>
-#include <unistd.h>
 
 /* The kernel reports this error bound at boot and after the clock was set. */
 #define UNSYNCHRONISED_US 16000000
@@ -16,10 +15,4 @@ enum clock_sync clock_sync_query(void)
 		return CLOCK_SYNC_UNKNOWN;
 	return state.maxerror < UNSYNCHRONISED_US ? CLOCK_SYNC_YES
 						  : CLOCK_SYNC_NO;
-}
-
-bool clock_sync_has_service(void)
-{
-	return access("/run/systemd/timesync", F_OK) == 0 ||
-	       access("/run/chrony", F_OK) == 0;
 }

@@ -1,8 +1,7 @@
-/* Read-only queries about the synchronisation of the machine's wall clock. */
+/* A read-only query about the synchronisation of the machine's wall clock. */
 #ifndef BCAI_BASE_CLOCK_SYNC_H
 #define BCAI_BASE_CLOCK_SYNC_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A larger difference between two times counts as a jump of the clock. It
@@ -19,7 +18,5 @@ enum clock_sync {
 
 /* The kernel's state, which `timedatectl` also displays. */
 enum clock_sync clock_sync_query(void);
-/* Whether systemd-timesyncd or chrony has started on this machine. */
-bool clock_sync_has_service(void);
 
 #endif

@@ -15,6 +15,7 @@ class Clock:
     def __init__(self, context, name="clock"):
         self.path = os.path.join(context.folder, name)
         self.set(0)
+        self.skipped_s = 0
         library = preload(context, "clockstep.so")
         self.environment = {"BCAI_CLOCK_FILE": self.path, "LD_PRELOAD": library}
 
@@ -35,6 +36,12 @@ class Clock:
         """Set the kernel's apparent state of synchronisation (default: SYNCHRONISED)."""
         with open(self.path, "r+b") as file:
             os.pwrite(file.fileno(), struct.pack("=q", state), 8)
+
+    def advance_timers(self, seconds):
+        """Advance the monotonic clock by whole seconds, so that shorter timers expire."""
+        self.skipped_s += seconds
+        with open(self.path, "r+b") as file:
+            os.pwrite(file.fileno(), struct.pack("=q", self.skipped_s * 1000), 24)
 
     @contextlib.contextmanager
     def timers_stopped(self):

@@ -133,12 +133,10 @@ class RecordedNetwork(Nodes):
         stop_time = RECORDS / version / STOP_TIME
         if stop_time.exists():
             stopped = int(stop_time.read_text("utf-8")) / 1000
+        # After a long stop, validators resume immediately only with a synchronised clock.
+        self.clock = clock or Clock(context)
         if clock or stop_time.exists():
-            self.clock = clock or Clock(context)
             self.move_on(stopped - time.time())
-        elif len(json.loads(text)["nodes"]) == 1:
-            # After a long stop, an only validator needs a synchronised clock.
-            self.clock = Clock(context)
         self.cli("testnet", "start", "--dir", folder, expect=0, timeout=120)
         with open(book) as file:
             self.up = json.load(file)

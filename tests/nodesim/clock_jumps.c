@@ -16,12 +16,6 @@ enum clock_sync wrap_clock_sync_query(void)
 		       : CLOCK_SYNC_YES;
 }
 
-WRAP(clock_sync_has_service);
-bool wrap_clock_sync_has_service(void)
-{
-	return false;
-}
-
 void clock_jumps_configure(const char *mode)
 {
 	EACH_HOST (h)

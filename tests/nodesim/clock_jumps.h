@@ -7,7 +7,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* If this is set before the start, the hosts accept every jump by default. */
+/* If this is set before the start, the hosts accept a jump after a minute by
+ * default. */
 extern bool time_servers_are_down;
 
 /* Set clock_jumps on all hosts, before they start. */

@@ -27,6 +27,14 @@ static bool follows_clock(void)
 	return AWAIT(has_reached(time_ms), 30 * SECOND);
 }
 
+static void expect_a_minute_of_waiting(void)
+{
+	const uint64_t time_ms = host_wall_ms(hosts);
+
+	EXPECT(!AWAIT(has_reached(time_ms), 59 * SECOND));
+	EXPECT(AWAIT(has_reached(time_ms), 10 * SECOND));
+}
+
 static void check_jumps(unsigned validators)
 {
 	start_in_mode("auto", validators);
@@ -65,10 +73,33 @@ DIRECTED_TEST(a_machine_without_a_time_service_accepts_only_days)
 	time_servers_are_down = true;
 	start_in_mode("auto", 1);
 	clock_jumps_set(3 * MS_DAY, true);
-	EXPECT(follows_clock());
+	expect_a_minute_of_waiting();
 	EXPECT(hosts->node->clock_hold.accepted_ms > 0);
 	clock_jumps_set(MONTH_MS, true);
+	task_sleep(2 * MINUTE);
 	EXPECT(!follows_clock());
+}
+
+DIRECTED_TEST(a_further_jump_gets_its_own_minute)
+{
+	time_servers_are_down = true;
+	start_in_mode("auto", FOUNDERS);
+	clock_jumps_set(MS_DAY, true);
+	task_sleep(40 * SECOND);
+	clock_jumps_set(2 * MS_DAY, false);
+	expect_a_minute_of_waiting();
+}
+
+DIRECTED_TEST(a_first_synchronisation_corrects_a_wrong_boot_time)
+{
+	time_servers_are_down = true;
+	start_in_mode("auto", FOUNDERS);
+	clock_jumps_set(2 * MS_HOUR, true);
+	task_sleep(20 * SECOND);
+	time_servers_are_down = false;
+	clock_jumps_set(0, false);
+	EXPECT(follows_clock());
+	EXPECT(!has_reached(sim_wall_ms() + MINUTE / MS));
 }
 
 DIRECTED_TEST(blocks_of_other_validators_end_the_wait_for_the_clock)
@@ -102,7 +133,7 @@ static void check_checkpoints(uint32_t protocol, uint64_t blocks_max)
 	plan_with(protocol, FOUNDERS);
 	start();
 	clock_jumps_set(MS_HOUR, false);
-	EXPECT(follows_clock());
+	expect_a_minute_of_waiting();
 	clock_jumps_set(0, false);
 	task_sleep(10 * SECOND);
 	for (unsigned i = 0; i < 3; i++) {

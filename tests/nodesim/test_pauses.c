@@ -141,7 +141,7 @@ DIRECTED_TEST(block_time_ahead_of_all_clocks_causes_no_pause)
 	start_without_observers();
 	EACH_NODE (h)
 		h->clock_error_ms = HOUR / MS;
-	task_sleep(10 * SECOND);
+	task_sleep(MINUTE + (10 * SECOND));
 	EACH_NODE (h)
 		h->clock_error_ms = 0;
 	EXPECT(commit_durable_time_ms(hosts->node) >

@@ -981,7 +981,7 @@ DIRECTED_TEST(confirmation_abandons_blocks_from_a_clock_jump)
 	clock_jumps_set(24 * HOUR / MS, false);
 	host_start(FOUNDER);
 	host_start(hosts);
-	task_sleep(MINUTE);
+	task_sleep(2 * MINUTE);
 	EXPECT(commit_durable_time_ms(hosts->node) > sim_wall_ms() + HOUR / MS);
 	host_kill(FOUNDER);
 	host_kill(hosts);
@@ -994,7 +994,7 @@ DIRECTED_TEST(confirmation_abandons_blocks_from_a_clock_jump)
 	task_sleep(5 * MINUTE);
 	clock_jumps_set(48 * HOUR / MS, false);
 	host_start(hosts);
-	task_sleep(MINUTE);
+	task_sleep(2 * MINUTE);
 	EXPECT(!reports_health_row(hosts, "history").ok);
 	EXPECT(report_of(FOUNDER).evidence == DOUBT_NONE);
 }

@@ -234,9 +234,10 @@ static const struct doc_setting PEERS[] = {
 	 "Response of a validator to a clock that would move block time "
 	 "forward by more than 10 minutes, and is not synchronised. warn "
 	 "accepts the time. wait stops voting until the clock is corrected, "
-	 "synchronised or confirmed. auto waits on a machine that reports "
-	 "synchronisation, and elsewhere if the jump exceeds 7 days and the "
-	 "validator alone has a quorum",
+	 "synchronised or confirmed. auto does that on a machine that has "
+	 "had a synchronised clock, or if the jump exceeds 7 days and the "
+	 "validator alone has a quorum. Otherwise it accepts the time after a "
+	 "minute",
 	 NULL},
 	{"owner",
 	 "Public key that can replace the node key if it is lost or stolen. "

@@ -11,6 +11,14 @@
 /* Backups omit this file, because it describes the machine. */
 #define MARK_FILE	  "clock-synchronised"
 #define UNVERIFIED_MAX_MS (7 * MS_DAY)
+/* Enough for a time service to correct the clock after a boot. */
+#define BRIEF_WAIT_MS (UINT64_C(60) * 1000)
+#define LOST_TEXT                                                              \
+	"this machine's clock is no longer synchronised, so a validator "      \
+	"would "                                                               \
+	"not resume after an outage; repair NTP, or if the machine is to run " \
+	"without it, delete the file " MARK_FILE " in the data directory; "    \
+	"see doc/operations/clock.md"
 #define ACCEPTED_TEXT                                                          \
 	"block time jumped by %s, and this machine's clock is not known to "   \
 	"be synchronised; check the date; with the setting \"clock_jumps: "    \
@@ -26,32 +34,56 @@ bool clock_hold_is_enabled(const struct node *n)
 	return !has_mode(n, "warn");
 }
 
-/* Without a time service, every outage would need the operator, so only a long
- * jump waits, and only if no other validator can reject it. */
-static bool must_wait(const struct node *n, enum clock_sync sync)
+/* Without a time service, every outage would need the operator. So only a long
+ * jump waits without a limit there, and only if no other validator can reject
+ * it. */
+static bool needs_verification(const struct node *n, enum clock_sync sync)
 {
 	const struct clock_hold *h = &n->clock_hold;
 
-	if (!node_is_validator(n) || !has_mode(n, "auto"))
-		return node_is_validator(n) && has_mode(n, "wait");
-	return (h->expects_sync && sync != CLOCK_SYNC_UNKNOWN) ||
+	return has_mode(n, "wait") ||
+	       (h->has_seen_sync && sync != CLOCK_SYNC_UNKNOWN) ||
 	       (h->jump_ms > UNVERIFIED_MAX_MS &&
 		epoch_is_own_quorum(n, &n->voters));
 }
 
-/* The mark keeps the protection at a boot whose time service fails to start. */
+/* Decide whether to wait for an unverified jump. A further jump gets its own
+ * minute. */
+static void on_jump(struct node *n, uint64_t jump_ms, enum clock_sync sync)
+{
+	struct clock_hold *h = &n->clock_hold;
+	const uint64_t mono_ms = clock_mono_ms();
+
+	if (jump_ms > h->jump_ms + CLOCK_JUMP_MS)
+		h->jumped_at_ms = mono_ms;
+	h->jump_ms = jump_ms;
+	h->is_brief = !needs_verification(n, sync);
+	h->is_active =
+		node_is_validator(n) && clock_hold_is_enabled(n) &&
+		(!h->is_brief || mono_ms - h->jumped_at_ms < BRIEF_WAIT_MS);
+	h->needs_wake |= h->is_active;
+}
+
+/* The marker keeps the protection at a boot whose time service fails. The
+ * operator deletes it if the machine no longer has a time service. */
 static void watch_sync(struct node *n)
 {
 	struct clock_hold *h = &n->clock_hold;
 	struct err_text text = {""};
 
-	if (clock_sync_query() != CLOCK_SYNC_YES)
+	if (clock_sync_query() != CLOCK_SYNC_YES) {
+		if (h->is_marked &&
+		    !file_is_there(n->config->data_dir, MARK_FILE))
+			h->has_seen_sync = h->is_marked = false;
 		return;
+	}
 	h->accepted_ms = 0;
-	if (h->is_marked || !has_mode(n, "auto"))
+	if (h->has_seen_sync || !clock_hold_is_enabled(n))
 		return;
-	h->is_marked = h->expects_sync = true;
-	if (file_replace(node_path(n, MARK_FILE), "", 0, 0640, &text))
+	h->has_seen_sync = true;
+	h->is_marked =
+		!file_replace(node_path(n, MARK_FILE), "", 0, 0640, &text);
+	if (!h->is_marked)
 		log_warn(NODE, "%s", text.text);
 }
 
@@ -60,7 +92,7 @@ void clock_hold_open(struct node *n)
 	struct clock_hold *h = &n->clock_hold;
 
 	h->is_marked = file_is_there(n->config->data_dir, MARK_FILE);
-	h->expects_sync = h->is_marked || clock_sync_has_service();
+	h->has_seen_sync = h->is_marked;
 	watch_sync(n);
 }
 
@@ -101,9 +133,7 @@ uint64_t clock_hold_check(struct node *n, uint64_t now_ms)
 		/* `now_ms` may be the median of wrong clocks, or a reading from
 		 * just before the synchronisation. */
 		if (sync != CLOCK_SYNC_YES || !is_own_time(now_ms)) {
-			h->jump_ms = now_ms - trusted_ms;
-			h->is_active = must_wait(n, sync);
-			h->needs_wake |= h->is_active;
+			on_jump(n, now_ms - trusted_ms, sync);
 			return h->is_active ? trusted_ms : now_ms;
 		}
 	}
@@ -172,7 +202,15 @@ bool clock_hold_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 	if (!n->clock_hold.is_active)
 		return false;
 	span_text(span, n->clock_hold.jump_ms);
-	if (clocks_ahead_ms(n, &ahead_ms) && ahead_ms < -(int64_t)CLOCK_JUMP_MS)
+	if (n->clock_hold.is_brief)
+		snprintf(out, ERR_TEXT_BYTES,
+			 CLOCK_WAIT_TEXT
+			 ": block time would move forward by %s; the node "
+			 "accepts that within a minute, unless the clocks are "
+			 "corrected first",
+			 span);
+	else if (clocks_ahead_ms(n, &ahead_ms) &&
+		 ahead_ms < -(int64_t)CLOCK_JUMP_MS)
 		snprintf(out, ERR_TEXT_BYTES,
 			 CLOCK_WAIT_TEXT
 			 ": the other validators would "
@@ -190,6 +228,12 @@ bool clock_hold_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 	return true;
 }
 
+static bool has_lost_sync(const struct node *n)
+{
+	return n->clock_hold.has_seen_sync && clock_hold_is_enabled(n) &&
+	       clock_sync_query() == CLOCK_SYNC_NO;
+}
+
 void clock_hold_health(const struct node *n, struct admin_check *row)
 {
 	char span[SPAN_BYTES];
@@ -200,5 +244,8 @@ void clock_hold_health(const struct node *n, struct admin_check *row)
 		row->is_warning = true;
 		snprintf(row->text, sizeof(row->text), ACCEPTED_TEXT,
 			 span_text(span, n->clock_hold.accepted_ms));
+	} else if (row->ok && has_lost_sync(n)) {
+		row->is_warning = true;
+		snprintf(row->text, sizeof(row->text), LOST_TEXT);
 	}
 }

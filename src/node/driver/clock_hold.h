@@ -7,8 +7,9 @@
  * operator confirms it, or other validators finalise a block with it.
  *
  * The setting clock_jumps decides whether the validator stops voting meanwhile,
- * or only warns. The wait is not stored, so it also ends when the clock is
- * corrected. SPEC consensus 15. */
+ * or only warns. By default, it waits without a limit only on a machine that
+ * has had a synchronised clock, which a marker file records. The wait is not
+ * stored, so it also ends when the clock is corrected. SPEC consensus 15. */
 #ifndef BCAI_NODE_DRIVER_CLOCK_HOLD_H
 #define BCAI_NODE_DRIVER_CLOCK_HOLD_H
 
@@ -19,13 +20,15 @@ struct admin_check;
 struct node;
 
 struct clock_hold {
-	int64_t trusted_ms;   /* the trusted time minus the monotonic clock */
-	uint64_t jump_ms;     /* beyond the trusted time; 0 if verified */
-	uint64_t accepted_ms; /* an unverified jump that this node proposed */
+	int64_t trusted_ms;    /* the trusted time minus the monotonic clock */
+	uint64_t jump_ms;      /* beyond the trusted time; 0 if verified */
+	uint64_t jumped_at_ms; /* by the monotonic clock */
+	uint64_t accepted_ms;  /* an unverified jump that this node proposed */
 	bool is_active;
-	bool needs_wake;   /* consensus may have been refused a signature */
-	bool expects_sync; /* this machine is known to have a time service */
-	bool is_marked;	   /* the data directory records that */
+	bool is_brief;	    /* the wait ends after a minute */
+	bool needs_wake;    /* consensus may have been refused a signature */
+	bool has_seen_sync; /* this machine has had a synchronised clock */
+	bool is_marked;	    /* the data directory records that */
 	struct lasting log;
 };
 

@@ -1,4 +1,4 @@
-"""A single server whose clock jumps: the wait, the confirmation and the rollback."""
+"""Validators whose clocks jump: the wait, the confirmation and the rollback."""
 
 import contextlib
 import os
@@ -17,12 +17,14 @@ from lib.context import SOURCE
 from lib.daemon import Daemon
 from lib.mail import MailServer, Mailer, setup_words
 from lib.network import CommandLine
-from lib.one_server import DOMAIN, mount, use_private_hosts
+from lib.one_server import DOMAIN, use_private_hosts
 from lib.output import finding
 
 DAY_S = 86400
 YEAR_S = 365 * DAY_S
 WAIT_S = 120
+BRIEF_WAIT = "within a minute"
+MARKER = "clock-synchronised"
 URL = "http://127.0.0.1:8080"
 
 
@@ -64,6 +66,11 @@ class Server:
 
     def wait_for_row(self, text):
         wait_until(text, WAIT_S, lambda: text in self.row()["text"])
+
+    def expect_lasting_wait(self):
+        self.wait_for_row("waiting for the clock")
+        self.clock.advance_timers(120)
+        assert "run bcai-gov clock confirm" in self.row()["text"]
 
     def wait_for_block(self, ahead_s):
         """Wait for a new block, which must have the time of a clock with this error."""
@@ -150,6 +157,7 @@ def test_a_restored_site_is_protected(context):
         backup = server("backup", "rotate", server.backups, "--with-keys", *secret)["file"]
     server.folder = server.folder.with_name("new")
     server("setup", DOMAIN, "--restore", backup, "--yes", *secret)
+    assert not (server.folder / MARKER).exists(), "the marker describes the old machine"
     with server.running():
         server.wait_for_block(0)
         server.jump(YEAR_S)
@@ -161,8 +169,6 @@ def test_a_restored_site_is_protected(context):
 def test_founding_warns_of_an_unsynchronised_clock(context):
     """No later check can detect a wrong date in the genesis."""
     server = Server(context)
-    mount("none", "/run", "tmpfs")
-    os.mkdir("/run/chrony")
     for state in (SYNCHRONISED, UNSYNCHRONISED):
         server.folder = server.folder.with_name(f"site{state}")
         server.jump(YEAR_S, state)
@@ -194,20 +200,75 @@ def test_synchronisation_or_confirmation_ends_the_wait(context):
         server.wait_for_row("waiting for the clock")
 
 
+@pytest.mark.parametrize("validators", [1, 4])
+def test_machines_that_never_had_ntp_resume_after_an_outage(context, validators):
+    """They wait a minute for a correction, and then need no operator."""
+    clock = Clock(context)
+    clock.report(UNSYNCHRONISED)
+    net = context.network(validators=validators, clock=clock)
+
+    def row(node):
+        return finding(node.rpc("node.health")["checks"])
+
+    def has_new_date(node):
+        return int(node.rpc("node.status")["block_time_ms"]) / 1000 > time.time() + DAY_S / 2
+
+    for node in net.nodes:
+        assert row(node)["ok"] and not row(node).get("warning")
+    for node in net.nodes:
+        node.kill()
+    net.move_on(DAY_S)
+    for node in net.nodes:
+        node.start(ready=False)
+    for node in net.nodes:
+        assert BRIEF_WAIT in row(node)["text"] and not has_new_date(node)
+    clock.advance_timers(60)
+    for node in net.nodes:
+        assert BRIEF_WAIT not in row(node)["text"]
+    wait_until("blocks with the new date", WAIT_S, lambda: all(map(has_new_date, net.nodes)))
+
+
+def test_a_machine_that_lost_ntp_warns_and_waits(context):
+    """The warning comes before any outage, and each of its two remedies works."""
+    server = Server(context)
+    with server.running():
+        server.wait_ready()
+        server.clock.report(UNSYNCHRONISED)
+        for row in server.row(), finding(server("doctor", expect=None)):
+            assert row["ok"] and row["warning"]
+            assert f"delete the file {MARKER}" in row["text"] and row["text"].endswith("clock.md")
+        server.wait_for_block(0)
+        server.clock.report(SYNCHRONISED)
+        assert not server.row().get("warning")
+    server.jump(DAY_S)
+    with server.running():
+        server.expect_lasting_wait()
+        (server.folder / MARKER).unlink()
+        server.wait_for_block(DAY_S)
+        server("clock", "confirm", "--yes")
+        assert not server.row().get("warning")
+        server.clock.report(SYNCHRONISED)
+        wait_until("the marker returns", WAIT_S, (server.folder / MARKER).exists)
+
+
 def test_a_host_without_a_report_accepts_only_days(context):
     """If the kernel's state cannot be read, the only validator resumes after a weekend, but
     waits after a longer jump. With `clock_jumps: wait`, it always waits."""
     server = Server(context)
     with server.running():
         server.open_vote()
+        server.clock.report(REFUSED)
+        assert not server.row().get("warning")
         server.jump(3 * DAY_S, REFUSED)
+        assert BRIEF_WAIT in server.row()["text"]
+        server.clock.advance_timers(60)
         server.wait_for_block(3 * DAY_S)
         assert server.row()["ok"] and "clock_jumps: wait" in server.row()["text"]
         server.jump(YEAR_S, REFUSED)
-        server.wait_for_row("waiting for the clock")
+        server.expect_lasting_wait()
     server.jump(4 * DAY_S, REFUSED)
     with server.running("clock_jumps=wait"):
-        server.wait_for_row("waiting for the clock")
+        server.expect_lasting_wait()
 
 
 @pytest.mark.slow
@@ -226,7 +287,9 @@ def test_rollback_cures_a_jump(context):
         first, _ = server.back_up(), server.back_up()
         assert good.exists() and not first.exists()
     assert "block time jumped by 365 d" in server.node.text()
+    (server.folder / MARKER).touch()
     server("restore", good, "--replace", "--yes")
+    assert (server.folder / MARKER).exists(), "a rollback keeps the protection"
     server("key", "recover-sign-log", "--replace", "--yes")
     with server.running():
         server.wait_for_block(0)

@@ -1,7 +1,7 @@
 /* For LD_PRELOAD: the clock of the day, moved by as many milliseconds as the
  * first eight bytes of the file named by BCAI_CLOCK_FILE say, at any time.
- * The next eight bytes select the result of adjtimex(), and the third eight
- * stop the monotonic clock; see lib/clock.py. */
+ * The next eight bytes select the result of adjtimex(), the third eight stop
+ * the monotonic clock, and the fourth eight advance it; see lib/clock.py. */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdatomic.h>
@@ -24,7 +24,7 @@ __attribute__((constructor)) static void look_up(void)
 
 	if (fd < 0)
 		return;
-	map = mmap(NULL, 3 * sizeof(*moved_ms), PROT_READ, MAP_SHARED, fd, 0);
+	map = mmap(NULL, 4 * sizeof(*moved_ms), PROT_READ, MAP_SHARED, fd, 0);
 	if (map != MAP_FAILED)
 		moved_ms = map;
 	close(fd);
@@ -52,8 +52,10 @@ int clock_gettime(clockid_t clock, struct timespec *out)
 	int failed = (int)syscall(SYS_clock_gettime, clock, out);
 	int64_t ms = moved_ms ? *moved_ms : 0;
 
-	if (!failed && clock == CLOCK_MONOTONIC)
+	if (!failed && clock == CLOCK_MONOTONIC) {
+		out->tv_sec += moved_ms ? (time_t)(moved_ms[3] / 1000) : 0;
 		stop_if_requested(out);
+	}
 	if (failed || ms == 0 ||
 	    (clock != CLOCK_REALTIME && clock != CLOCK_REALTIME_COARSE))
 		return failed;
