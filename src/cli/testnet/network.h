@@ -101,6 +101,9 @@ bool network_is_running(const struct network_node *node);
 /* Start one that does not run, and wait until its socket answers. */
 enum err network_start(struct network *net, uint32_t index, uint64_t timeout_ms,
 		       struct err_text *text) MUST_USE;
+/* Spare a node the wait for a time service that its machine has never had.
+ * Returns false on failure. */
+bool network_confirm_clock(const struct network_node *node);
 /* SIGKILL, and wait until it is gone. */
 enum err network_kill(struct network *net, uint32_t index,
 		      struct err_text *text) MUST_USE;

@@ -2,6 +2,8 @@
 #include "cli/testnet/internal.h"
 
 #include "base/clock.h"
+#include "base/clock_sync.h"
+#include "base/files.h"
 #include "cli/core/interrupt.h"
 #include "cli/core/local_node.h"
 #include "cli/core/process.h"
@@ -14,8 +16,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#define READY_TIMEOUT_MS 120000u
-#define POLL_MS		 20u
+#define READY_TIMEOUT_MS   120000u
+#define CONFIRM_TIMEOUT_MS 10000u
+#define POLL_MS		   20u
 
 #define REASON_HEAD_BYTES 140u
 #define REASON_TAIL_BYTES 80u
@@ -225,6 +228,32 @@ enum err network_start(struct network *net, uint32_t index, uint64_t timeout_ms,
 	if (!e)
 		e = wait_for(n, 1, 0, &UP, clock_mono_ms() + timeout_ms, text);
 	return e;
+}
+
+bool network_confirm_clock(const struct network_node *node)
+{
+	const uint64_t now_ms = clock_wall_ms();
+	json_auto_t *status = NULL;
+	json_auto_t *result = NULL;
+	struct admin_client *client = NULL;
+	struct admin_error error;
+
+	if (file_is_there(node->dir, CLOCK_MARK_FILE))
+		return true;
+
+	enum err e = local_node_open(&client, node->socket, NULL);
+
+	if (!e)
+		e = admin_client_call(client, "node.status", NULL,
+				      CONFIRM_TIMEOUT_MS, &status, &error);
+	if (!e &&
+	    now_ms > json_get_number(status, "block_time_ms") + CLOCK_JUMP_MS)
+		e = admin_client_call(
+			client, "clock.confirm",
+			json_pack("{s:o}", "time_ms", json_u64(now_ms)),
+			CONFIRM_TIMEOUT_MS, &result, &error);
+	admin_client_close(&client);
+	return !e;
 }
 
 static bool wait_gone(const struct network_node *n, uint64_t deadline_ms)

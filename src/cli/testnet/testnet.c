@@ -617,8 +617,14 @@ static int start_all(struct cli *cli)
 	for (uint32_t i = 0; !e && i < net->count; i++) {
 		const struct part part = {.node = &net->nodes[i], .index = i};
 
-		if (!network_is_running(part.node))
-			e = start_and_tell(cli, net, &part, list, &text);
+		if (network_is_running(part.node))
+			continue;
+		e = start_and_tell(cli, net, &part, list, &text);
+		if (!e && !network_confirm_clock(part.node))
+			cli_note(cli,
+				 "failed to confirm the time to %s, which may "
+				 "wait a minute for its clock",
+				 part.node->name);
 	}
 	free(net);
 	if (!e)
@@ -657,7 +663,8 @@ const struct cli_command COMMAND_TESTNET_START = {
 	.arguments = "[N|chain]",
 	.doc = "Restart stopped nodes of a test network",
 	.details = "Starts node N or the named EVM chain. Without an argument, "
-		   "starts everything that is not running.",
+		   "starts everything that is not running, and confirms the "
+		   "time to nodes that have never seen a synchronised clock.",
 	.options = DIR_OPTIONS,
 	.no_dry_run = true,
 	.output = PROCESS_OUTPUT,

@@ -8,16 +8,15 @@
 
 #include <string.h>
 
-/* Backups omit this file, because it describes the machine. */
-#define MARK_FILE	  "clock-synchronised"
 #define UNVERIFIED_MAX_MS (7 * MS_DAY)
 /* Enough for a time service to correct the clock after a boot. */
 #define BRIEF_WAIT_MS (UINT64_C(60) * 1000)
 #define LOST_TEXT                                                              \
 	"this machine's clock is no longer synchronised, so a validator "      \
-	"would "                                                               \
-	"not resume after an outage; repair NTP, or if the machine is to run " \
-	"without it, delete the file " MARK_FILE " in the data directory; "    \
+	"would not resume after an outage; repair NTP, or if the machine is "  \
+	"to run "                                                              \
+	"without it, delete the file " CLOCK_MARK_FILE                         \
+	" in the data directory; "                                             \
 	"see doc/operations/clock.md"
 #define ACCEPTED_TEXT                                                          \
 	"block time jumped by %s, and this machine's clock is not known to "   \
@@ -73,7 +72,7 @@ static void watch_sync(struct node *n)
 
 	if (clock_sync_query() != CLOCK_SYNC_YES) {
 		if (h->is_marked &&
-		    !file_is_there(n->config->data_dir, MARK_FILE))
+		    !file_is_there(n->config->data_dir, CLOCK_MARK_FILE))
 			h->has_seen_sync = h->is_marked = false;
 		return;
 	}
@@ -81,8 +80,8 @@ static void watch_sync(struct node *n)
 	if (h->has_seen_sync || !clock_hold_is_enabled(n))
 		return;
 	h->has_seen_sync = true;
-	h->is_marked =
-		!file_replace(node_path(n, MARK_FILE), "", 0, 0640, &text);
+	h->is_marked = !file_replace(node_path(n, CLOCK_MARK_FILE), "", 0, 0640,
+				     &text);
 	if (!h->is_marked)
 		log_warn(NODE, "%s", text.text);
 }
@@ -91,7 +90,7 @@ void clock_hold_open(struct node *n)
 {
 	struct clock_hold *h = &n->clock_hold;
 
-	h->is_marked = file_is_there(n->config->data_dir, MARK_FILE);
+	h->is_marked = file_is_there(n->config->data_dir, CLOCK_MARK_FILE);
 	h->has_seen_sync = h->is_marked;
 	watch_sync(n);
 }

@@ -228,6 +228,18 @@ def test_machines_that_never_had_ntp_resume_after_an_outage(context, validators)
     wait_until("blocks with the new date", WAIT_S, lambda: all(map(has_new_date, net.nodes)))
 
 
+def test_a_test_network_resumes_immediately_without_ntp(context):
+    """`testnet start` confirms the time, so a script can submit directly afterwards."""
+    clock = Clock(context).for_all_processes()
+    clock.report(UNSYNCHRONISED)
+    net = context.network(validators=1)
+    net.nodes[0].stop()
+    clock.set(DAY_S)
+    net.nodes[0].runs_as(net.cli("testnet", "start", "--dir", net.folder, expect=0).data[0]["pid"])
+    row = finding(net.nodes[0].rpc("node.health")["checks"])
+    assert row["ok"] and not row.get("warning")
+
+
 def test_a_machine_that_lost_ntp_warns_and_waits(context):
     """The warning comes before any outage, and each of its two remedies works."""
     server = Server(context)
