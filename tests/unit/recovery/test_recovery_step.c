@@ -316,6 +316,11 @@ static bool serve(struct world *w, bool seals)
 		w->is_confirmed = false;
 		w->has_epoch_returned |= is_in_gap;
 		return_count += is_in_gap;
+		/* The block is a write, too. */
+		if (w->crash_in > 0 && --w->crash_in == 0) {
+			w->is_running = false;
+			return true;
+		}
 		/* As in transition_if_due(). */
 		w->is_log_unknown |= w->last_ms < w->state.returned_until_ms;
 		deliver(w, (struct recovery_event){RECOVERY_EPOCH,
