@@ -1,7 +1,5 @@
-/* For LD_PRELOAD: the clock of the day, moved by as many milliseconds as the
- * first eight bytes of the file named by BCAI_CLOCK_FILE say, at any time.
- * The next eight bytes select the result of adjtimex(), the third eight stop
- * the monotonic clock, and the fourth eight advance it; see lib/clock.py. */
+/* Clocks that a test controls, for LD_PRELOAD. BCAI_CLOCK_FILE names the file
+ * with their settings, which lib/clock.py can change at any time. */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdatomic.h>
@@ -14,7 +12,21 @@
 #include <time.h>
 #include <unistd.h>
 
-static const volatile int64_t *moved_ms;
+#define NS_PER_MS INT64_C(1000000)
+#define NS_PER_S  INT64_C(1000000000)
+
+/* A clock shows the real time plus its offset, but at most its limit. A limit
+ * of 0 is no limit. Fields beyond the end of a short file are 0. */
+struct settings {
+	_Atomic int64_t wall_offset_ms;
+	_Atomic int64_t synchronisation; /* selects the result of adjtimex() */
+	_Atomic int64_t wall_limit_ms;
+	_Atomic int64_t monotonic_offset_ns;
+	_Atomic int64_t monotonic_limit_ns;
+};
+
+static const struct settings REAL_TIME;
+static const struct settings *settings = &REAL_TIME;
 
 __attribute__((constructor)) static void look_up(void)
 {
@@ -24,51 +36,57 @@ __attribute__((constructor)) static void look_up(void)
 
 	if (fd < 0)
 		return;
-	map = mmap(NULL, 4 * sizeof(*moved_ms), PROT_READ, MAP_SHARED, fd, 0);
+	map = mmap(NULL, sizeof(*settings), PROT_READ, MAP_SHARED, fd, 0);
 	if (map != MAP_FAILED)
-		moved_ms = map;
+		settings = map;
 	close(fd);
 }
 
-/* A stopped clock shows the latest time that any thread has read. */
-static void stop_if_requested(struct timespec *now)
+static int64_t at_most(int64_t time_ns, int64_t limit_ns)
+{
+	return limit_ns != 0 && time_ns > limit_ns ? limit_ns : time_ns;
+}
+
+/* Both clocks read the limit first, because a test corrects the offset before
+ * it lifts the limit. */
+static int64_t wall_ns(int64_t real_ns)
+{
+	const int64_t limit_ns = settings->wall_limit_ms * NS_PER_MS;
+
+	return at_most(real_ns + (settings->wall_offset_ms * NS_PER_MS),
+		       limit_ns);
+}
+
+/* The result never decreases, even if a limit is written after its time. */
+static int64_t monotonic_ns(int64_t real_ns)
 {
 	static _Atomic int64_t latest_ns;
-	const int64_t now_ns = (now->tv_sec * 1000000000) + now->tv_nsec;
+	const int64_t limit_ns = settings->monotonic_limit_ns;
+	const int64_t now_ns =
+		at_most(real_ns + settings->monotonic_offset_ns, limit_ns);
 	int64_t seen_ns = latest_ns;
 
-	if (moved_ms && moved_ms[2] && seen_ns > 0) {
-		now->tv_sec = seen_ns / 1000000000;
-		now->tv_nsec = seen_ns % 1000000000;
-		return;
-	}
 	while (seen_ns < now_ns &&
 	       !atomic_compare_exchange_weak(&latest_ns, &seen_ns, now_ns))
 		;
+	return seen_ns < now_ns ? now_ns : seen_ns;
 }
 
 int clock_gettime(clockid_t clock, struct timespec *out)
 {
-	int failed = (int)syscall(SYS_clock_gettime, clock, out);
-	int64_t ms = moved_ms ? *moved_ms : 0;
+	const int failed = (int)syscall(SYS_clock_gettime, clock, out);
 
-	if (!failed && clock == CLOCK_MONOTONIC) {
-		out->tv_sec += moved_ms ? (time_t)(moved_ms[3] / 1000) : 0;
-		stop_if_requested(out);
-	}
-	if (failed || ms == 0 ||
-	    (clock != CLOCK_REALTIME && clock != CLOCK_REALTIME_COARSE))
+	if (failed)
 		return failed;
-	out->tv_sec += (time_t)(ms / 1000);
-	out->tv_nsec += (long)(ms % 1000) * 1000000;
-	if (out->tv_nsec < 0) {
-		out->tv_nsec += 1000000000;
-		out->tv_sec--;
-	}
-	if (out->tv_nsec >= 1000000000) {
-		out->tv_nsec -= 1000000000;
-		out->tv_sec++;
-	}
+
+	int64_t ns = (out->tv_sec * NS_PER_S) + out->tv_nsec;
+
+	if (clock == CLOCK_MONOTONIC)
+		ns = monotonic_ns(ns);
+	else if (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE)
+		ns = wall_ns(ns);
+	out->tv_sec = ns / NS_PER_S;
+	out->tv_nsec = ns % NS_PER_S;
 	return 0;
 }
 
@@ -76,7 +94,7 @@ int clock_gettime(clockid_t clock, struct timespec *out)
 int adjtimex(struct timex *state)
 {
 	enum { SYNCHRONISED, UNSYNCHRONISED, REFUSED };
-	const int64_t mode = moved_ms ? moved_ms[1] : SYNCHRONISED;
+	const int64_t mode = settings->synchronisation;
 
 	if (mode == REFUSED || state->modes != 0) {
 		errno = EPERM;
