@@ -1,6 +1,6 @@
 """The upgrade of every recorded network to the newest protocol version."""
 
-import threading
+import math
 import time
 from typing import Any
 
@@ -23,44 +23,40 @@ CRITICAL = "f22af8d", "6d9c567/association", "598f045/meeting", "598f045/restore
 PAYEE = "0x" + "51" * 20
 WITHDRAWER = "0x" + "52" * 20
 MARGIN_S = 3
-SET_BACK_S = 30
 
 
 class TimeLimit:
-    """A context in which the network's clock does not pass `limit`, because recorded voting
-    periods are as short as 8 s. The clock is set back whenever it gets there. Block time almost
-    stops while the clock is behind it."""
+    """A context in which a new vote does not end, because recorded voting periods are as short as
+    8 s. The network's clock is stopped until `wait_open` is called. It never skips the time for
+    which it was stopped."""
 
-    def __init__(self, net: RecordedNetwork, limit: float) -> None:
+    def __init__(self, net: RecordedNetwork) -> None:
         self.net = net
+        self.limit: float | None = None
+
+    def set(self, limit: float | None) -> None:
+        if self.limit:
+            self.net.move_on(min(0, self.limit - time.time() - self.net.ahead))
         self.limit = limit
-        self.latest = 0.0
-        self.is_over = threading.Event()
-        self.thread = threading.Thread(target=self.enforce)
+        self.net.clock.limit(limit)
 
-    def now(self) -> float:
-        return float(time.time() + self.net.ahead)
+    def stop_clock(self) -> None:
+        self.set(min(time.time() + self.net.ahead, self.limit or math.inf))
 
-    def enforce(self) -> None:
-        while not self.is_over.wait(0.1):
-            self.latest = max(self.latest, self.now())
-            if self.now() > self.limit:
-                self.net.move_on(-SET_BACK_S)
+    def wait_open(self, number: int) -> None:
+        """Let the clock run until shortly before the vote's end, and wait until voting begins."""
+        def is_open() -> bool:
+            row = self.net.nodes[0].rpc("proposal.get", proposal=number)
+            self.set(int(row["voting_end_ms"]) / 1000 - MARGIN_S)
+            return bool(row["state"] == "voting")
+        wait_until(f"proposal {number} is open", 120, is_open)
 
     def __enter__(self) -> "TimeLimit":
-        self.thread.start()
+        self.stop_clock()
         return self
 
     def __exit__(self, *_: object) -> None:
-        self.is_over.set()
-        self.thread.join()
-        self.net.move_on(max(0, self.latest - self.now()))
-
-
-def while_open(net: RecordedNetwork, number: int) -> TimeLimit:
-    """Wait until voting begins, and return a context in which it does not end."""
-    row = net.wait_state(number, "voting", net.nodes[0], seconds=120)
-    return TimeLimit(net, int(row["voting_end_ms"]) / 1000 - MARGIN_S)
+        self.set(None)
 
 
 def submit(net: RecordedNetwork, business: Business, *words: str) -> int:
@@ -105,8 +101,9 @@ def read_everywhere(record: str, member: Member, app: App, changing: tuple[str, 
 def vote_remotely(business: Business, member: Member, app: App) -> None:
     """Under the recorded version, one member votes in the app, and another through --node."""
     net = app.net
-    number = submit(net, business, "--privacy", business.privacy)
-    with while_open(net, number):
+    with TimeLimit(net) as time_limit:
+        number = submit(net, business, "--privacy", business.privacy)
+        time_limit.wait_open(number)
         app.go(f"/proposal/{number}")
         app.vote("For")
         member("vote", str(number), "for", "--as", business.members[1], "--wait", "accepted")
@@ -116,9 +113,10 @@ def vote_remotely(business: Business, member: Member, app: App) -> None:
 
 
 def schedule_upgrade(net: RecordedNetwork, business: Business) -> None:
-    number = int(run(net, "proposal", "submit", "--action", "upgrade",
-                     "--as", business.members[0])["proposal"])
-    with while_open(net, number):
+    with TimeLimit(net) as time_limit:
+        number = int(run(net, "proposal", "submit", "--action", "upgrade",
+                         "--as", business.members[0])["proposal"])
+        time_limit.wait_open(number)
         net.vote([str(number), "for"], business.members)
     net.end_vote(number)
     net.wait_state(number, "executed", seconds=120)
@@ -139,11 +137,12 @@ def vote_across_activation(net: RecordedNetwork, business: Business, version: in
     """Open a vote, and activate the scheduled version. The last member votes afterwards."""
     recorded = version_in_force(net)
     *early, late = business.members
-    number = submit(net, business, "--privacy", business.privacy, *words)
-    with while_open(net, number) as time_limit:
+    with TimeLimit(net) as time_limit:
+        number = submit(net, business, "--privacy", business.privacy, *words)
+        time_limit.wait_open(number)
         assert version_in_force(net) == recorded
         net.vote([str(number), "for"], early)
-        time_limit.limit = min(time_limit.limit, time_limit.now())
+        time_limit.stop_clock()
         activate(net, business, version)
         net.vote([str(number), "for"], [late])
     return number
@@ -245,22 +244,22 @@ def test_network_of_protocol_12_enables_the_early_end(context: Context) -> None:
                                         "--as", business.members[0], expect=0).err
 
     def is_ended_by_its_ballots(number: int) -> bool:
-        with while_open(net, number):
-            planned = int(node.rpc("proposal.get", proposal=number)["voting_end_ms"])
-            for member in business.members:
-                if int(node.rpc("proposal.get", proposal=number)["voting_end_ms"]) >= planned:
-                    net.vote([str(number), "for"], [member])
-            return int(node.rpc("proposal.get", proposal=number)["voting_end_ms"]) < planned
+        planned = int(node.rpc("proposal.get", proposal=number)["voting_end_ms"])
+        for member in business.members:
+            if int(node.rpc("proposal.get", proposal=number)["voting_end_ms"]) >= planned:
+                net.vote([str(number), "for"], [member])
+        return int(node.rpc("proposal.get", proposal=number)["voting_end_ms"]) < planned
 
     schedule_upgrade(net, business)
     activate(net, business, 13)
 
     step = Page("../../UPGRADING.md", {"KEY": business.members[0]}).section(
         "5. Update the rules and the contracts")
-    with step:
+    with step, TimeLimit(net) as time_limit:
         number = proposal_number(step.run(Party(net.build, net.keys, node.folder),
                                           "proposal submit"))
-    assert not is_ended_by_its_ballots(number)
+        time_limit.wait_open(number)
+        assert not is_ended_by_its_ballots(number)
     net.end_vote(number)
     net.wait_state(number, "executed", seconds=120)
 
@@ -271,7 +270,9 @@ def test_network_of_protocol_12_enables_the_early_end(context: Context) -> None:
         net.move_on(max(0, int(flag()["pending_from_ms"]) / 1000 - time.time() - net.ahead))
     wait_until("the flag is in force", 60, lambda: flag()["value"] == "1")
 
-    number = submit(net, business)
-    assert is_ended_by_its_ballots(number)
+    with TimeLimit(net) as time_limit:
+        number = submit(net, business)
+        time_limit.wait_open(number)
+        assert is_ended_by_its_ballots(number)
     net.wait_state(number, "passed", seconds=60)
     replay(net)
