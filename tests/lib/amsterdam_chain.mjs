@@ -202,7 +202,7 @@ async function mineWith(accounts) {
 }
 
 /** Compute the result of a long call once. The dry runs of the longest payment list take this EVM
- * four CPU seconds, so on a busy machine every repetition would exceed the node's timeout.
+ * four CPU seconds, and the relayer repeats them.
  * @param {(call: Fields, tag?: string) => Promise<unknown>} method
  * @returns {(call: Fields, tag?: string) => Promise<unknown>} */
 const cached = (method) => (call, tag = "latest") => {

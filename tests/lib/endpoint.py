@@ -183,6 +183,8 @@ class EndPoint:
     before it is forwarded, and `after` before the response is sent. If
     either returns true, the connection is closed at that point."""
 
+    chain_timeout_s = 10
+
     def __init__(self, target, profile="plain", **fields):
         if urllib.parse.urlsplit(target).hostname != "127.0.0.1":
             raise ValueError(f"{target} is no chain of a test")
@@ -300,7 +302,7 @@ class EndPoint:
         request = urllib.request.Request(
             self.target, json.dumps(questions).encode(),
             {"Content-Type": "application/json"})
-        with OPENER.open(request, timeout=10) as answer:
+        with OPENER.open(request, timeout=self.chain_timeout_s) as answer:
             return json.loads(answer.read())
 
     def ask_one(self, method, *params):

@@ -6,6 +6,7 @@ import json
 import pathlib
 from collections.abc import Iterator
 from typing import Any
+from unittest import mock
 
 import pytest
 
@@ -24,11 +25,28 @@ from lib.relaying import make_keys, pay, wait_delayed
 from lib.released_contracts import create, creation_code, redeploy
 from lib.safe import create_safe, execute_as_safe
 
-pytestmark = [pytest.mark.heavy, pytest.mark.slow]
+pytestmark = [pytest.mark.heavy, pytest.mark.slow, pytest.mark.timeout(1800)]
 
 HOUR_S = 3600
+# The limit in real time for a request or a command. It only ends a test that hangs.
+EVM_S = 600
 # At this price, geth's fee cap leaves a large transaction no room for the base fee to double.
 BASE_FEE = 15 * GWEI
+
+
+class InstantEndPoint(EndPoint):
+    """An RPC endpoint whose requests take no time for the node and the commands. EthereumJS needs
+    seconds of CPU time for a long list, which exceeds their timeouts on a busy machine."""
+
+    chain_timeout_s = EVM_S
+
+    def __init__(self, chain: AmsterdamChain, **fields: int) -> None:
+        self.clock = chain.network.clock
+        super().__init__(chain.url, **fields)
+
+    def answer(self, body: bytes) -> Any:
+        with self.clock.timers_stopped():
+            return super().answer(body)
 
 
 class Dao:
@@ -53,7 +71,7 @@ class Dao:
                        *self.place]
 
     def run(self, *words: str) -> Any:
-        return self.node.cli(*words, expect=0, timeout=180).data
+        return self.node.cli(*words, expect=0, timeout=EVM_S).data
 
     def new_payer(self, name: str) -> str:
         address = str(self.run("key", "new", name, "--evm")["address"])
@@ -80,7 +98,7 @@ class Dao:
             expect("transactions", self.nonce(payer), sent)
             planned.append(int(plan["gas"]))
             if sent + 1 < transactions:
-                expect_in("interrupted", self.node.cli(*words, timeout=180).out)
+                expect_in("interrupted", self.node.cli(*words, timeout=EVM_S).out)
         made = self.run(*words)
         del self.point.own_eth_sendRawTransaction
         expect("transactions", self.nonce(payer), transactions + calls)
@@ -125,7 +143,9 @@ class Dao:
 @contextlib.contextmanager
 def start(context: Context) -> Iterator[Dao]:
     net = network(context, chains=0, validators=1)
-    with amsterdam_chain(net) as chain, EndPoint(chain.url, fee_cap=COIN) as point:
+    # The test's waits must not count the time for which the node's timers are stopped.
+    with amsterdam_chain(net) as chain, InstantEndPoint(chain, fee_cap=COIN) as point, \
+            mock.patch("time.monotonic", net.clock.monotonic):
         yield Dao(chain, point)
         assert point.refused["fee_cap"]
         net.nodes[0].stop()
