@@ -69,6 +69,17 @@ class Joiner:
 
         wait_until("the newest checkpoint is offered", 90, attempt, 1)
 
+    def request_snapshots(self, peers, checkpoint):
+        """Wait until every peer has the state snapshot of this checkpoint. A peer creates it when
+        a joining node requests it, but not during the pause after its previous snapshot."""
+        def exist():
+            shutil.rmtree(self.folder("requester"), ignore_errors=True)
+            self.join("requester", peers)
+            return all(pathlib.Path(peer.folder, "snapshots", checkpoint["height"]).exists()
+                       for peer in peers)
+
+        wait_until("every peer has the state snapshot", 240, exist, 1)
+
     def begin(self, name, peers):
         return subprocess.Popen(
             [os.path.join(self.context.build, "bcai-gov"), *self.words(name, peers)],

@@ -22,6 +22,8 @@ VOTERS = [(f"v{i}", 20000, 10) for i in range(500)]
 PIECE_BYTES = 512 * 1024
 LARGE_BLOCKS = ["consensus.heartbeat_ms=5000", "consensus.interval_ms=2000",
                 "proposal.max_open=1024", "proposal.deposit=0"]
+# Each event would cause a newer checkpoint, which only some peers may offer.
+NO_EVENTS = ["epoch.length_ms=86400000", "draft.expiry_ms=86400000"]
 
 
 @pytest.fixture
@@ -109,13 +111,13 @@ def test_join_tries_other_peers_before_it_waits_for_a_slow_genesis(context, link
 
 def test_state_sync_shares_the_link_among_four_peers(context, link):
     """Each chunk then takes several times the timeout."""
-    net = network(context, "consensus.heartbeat_ms=5000", "checkpoint.blocks=1")
+    net = network(context, "consensus.heartbeat_ms=5000", "checkpoint.blocks=1", *NO_EVENTS)
     for name in NAMES[:4]:
         submit_long_text(net, name)
-    for node in net.nodes:
-        certified(node)
+    joiner = Joiner(context, net.nodes[0])
+    joiner.request_snapshots(net.nodes, certified(net.nodes[0]))
     link.limit()
-    result = Joiner(context, net.nodes[0]).join("slow", net.nodes, "--timeout", "5").data
+    result = joiner.join("slow", net.nodes, "--timeout", "5").data
     assert result["snapshot"]
     assert [peer["fault"] for peer in result["peers"]] == [None] * 4
     assert link.carried_bytes() < 1.5 * 4 * LONG_TEXT_BYTES
