@@ -24,6 +24,8 @@ __all__ = ["CommandLine", "Failure", "Network", "Node", "Nodes", "Result",
 
 # In which a node that is told to stop has done so, however busy the machine.
 STOP_S = 30
+# A node decrypts its keys before it responds, which takes a second of CPU time for each key.
+START_S = 140
 # Those that doc/man/bcai-gov.1 promises; another is a crash.
 CLI_EXITS = range(8)
 PROBE_S = 5
@@ -431,4 +433,5 @@ class Network(Nodes):
     def start_node(self, index, environment=None):
         """Start it on its data, wait until it answers, and tell the process."""
         return self.cli("testnet", "start", str(index), "--dir", self.folder,
+                        "--timeout", str(START_S),
                         expect=0, environment=environment).data["pid"]
