@@ -4,12 +4,14 @@
 import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { TOKEN_PLACES, decimal, percent } from "../lib/format.js";
+import { markStale } from "../lib/live.js";
 import { failedImport, loadCallPhrases } from "../lib/on-demand.js";
 import { GENERAL_APPEAL } from "../lib/register.js";
 import { ask, findMember, parameters } from "../lib/session.js";
 import { parameterName, parameterValue, points } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
 import { isOnChain } from "../protocol/actions.js";
+import { pause } from "../protocol/http.js";
 import { actTitle } from "./acts.js";
 import { address } from "./assets.js";
 import { link, notice, people, quiet, quote, said } from "./basics.js";
@@ -161,15 +163,18 @@ const DESCRIBE = {
 				}),
 };
 
-/** @returns {Promise<Chain[]>} */
-export const knownChains = (patienceMs = PATIENCE_MS) =>
-	new Promise((resolve) => {
-		setTimeout(resolve, patienceMs, []);
-		ask("treasury.get").then(
-			({ chains }) => resolve(chains),
-			() => resolve([]),
-		);
-	});
+/** The last response of treasury.get. @type {Chain[] | undefined} */
+let lastChains;
+
+/** Without the chains, the treasury's own tokens appear as unverified. If the response is late, the
+ * previous response is therefore used, or else the page is refreshed when the response arrives.
+ * @returns {Promise<Chain[]>} */
+export async function knownChains(patienceMs = PATIENCE_MS) {
+	const read = ask("treasury.get").then(({ chains }) => (lastChains = chains), () => undefined);
+	await Promise.race([read, pause(patienceMs)]);
+	if (!lastChains) read.then((chains) => chains && markStale());
+	return lastChains ?? [];
+}
 
 /**
  * @param {Action[]} actions

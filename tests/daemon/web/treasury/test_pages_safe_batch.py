@@ -143,6 +143,26 @@ def test_repeated_payment_is_named(dao: Dao) -> None:
         app.says("Cast my vote", *texts)
 
 
+def test_late_balances_leave_no_token_unverified(dao: Dao) -> None:
+    """A preview uses the balances that its form has read, and a ballot is corrected when they arrive."""
+    app = dao.app
+    dao.sign_in(ADA, "/propose")
+    app.enter("Title", "The bill")
+    dao.upload(dao.payments(PEOPLE[:1], 40 * MILLION))
+    app.says("Imported file")
+    app.lie("treasury.get", "await new Promise((resolve) => setTimeout(resolve, 3500))")
+    app.press("Preview")
+    app.says("Pays 40 TEST from the treasury")
+    app.press("Submit for a vote")
+    app.says("Cast my vote")
+    app.before_pages("""{ const held = new Promise((resolve) => { window.release = resolve; });
+        lies["treasury.get"] = () => held; }""")
+    app.driver.refresh()
+    app.says("Cast my vote", "40 TEST (unverified)")
+    app.run("release()")
+    app.says("Pays 40 TEST from the treasury")
+
+
 def test_corrected_file_replaces_the_earlier_one(dao: Dao) -> None:
     """Keeping both files pays a shared row twice, which needs a confirmation."""
     app = dao.app
