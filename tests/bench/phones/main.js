@@ -19,7 +19,7 @@ const site = { url, tls: tls.createSecureContext({ ca: fs.readFileSync(process.e
 const members = [];
 const desk = new Device(site);
 let [phones, ballots, nowMs] = [[], [], 0];
-let stopBallots;
+let stopBallots, endHold;
 
 const passOf = (key) => signPass(key, { base: url, genesisHash, expiresMs: nowMs + 6 * HOUR_MS });
 const sign = (key, payload) => signTx(key, genesisHash, { nonce: key.nonce++, valid_until_ms: nowMs + HOUR_MS, payload });
@@ -103,6 +103,18 @@ const commands = {
 		phones = await Promise.all(members.slice(0, count).map(async (key) => new Phone(site, key, await passOf(key))));
 		await within(seconds, (phone) => phone.visit());
 		return report();
+	},
+	/** Delays each refresh until `release`. */
+	hold() {
+		const ended = new Promise((resolve) => (endHold = resolve));
+		for (const phone of phones) phone.held = { ended, events: [] };
+	},
+	/** Ends the delay once every phone has received an event with these fields. */
+	async release(fields) {
+		const matches = (event) => Object.entries(fields).every(([name, value]) => event[name] === value);
+		while (!phones.every(({ held }) => held.events.some(matches))) await pause(100);
+		for (const phone of phones) phone.held = undefined;
+		endHold();
 	},
 	async opened(proposal) {
 		await until(({ shownAt }) => shownAt.has(proposal));

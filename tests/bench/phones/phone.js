@@ -33,6 +33,8 @@ export class Phone extends Device {
 	newsHeight = 0;
 	seenHeight = 0;
 	filter = "&closing=true";
+	/** While a test delays the refresh: a promise of the delay's end, and the events so far. */
+	held;
 
 	constructor(site, member, pass) {
 		super(site, pass);
@@ -48,7 +50,9 @@ export class Phone extends Device {
 		return this.listen(`types=${types}&voters=${this.account}${this.filter}`, (event) => this.onEvent(event));
 	}
 
-	onEvent({ type, state, reason, height }) {
+	onEvent(event) {
+		const { type, state, reason, height } = event;
+		this.held?.events.push(event);
 		if (type === "proposal" && (state === "counting" || (state === "decrypting" && reason))) return;
 		this.newsHeight = Number(height);
 		this.refreshAfter(SETTLE_MS);
@@ -58,7 +62,7 @@ export class Phone extends Device {
 		if (this.isDue) return;
 		this.isDue = true;
 		this.pending++;
-		await Promise.all([pause(ms), this.loading]);
+		await Promise.all([pause(ms), this.loading, this.held?.ended]);
 		this.isDue = false;
 		if (this.stream) await (this.loading = this.refresh());
 		this.pending--;
