@@ -13,11 +13,11 @@
 #define BRIEF_WAIT_MS (UINT64_C(60) * 1000)
 #define LOST_TEXT                                                              \
 	"this machine's clock is no longer synchronised, so a validator "      \
-	"would not resume after an outage; repair NTP, or if the machine is "  \
-	"to run "                                                              \
-	"without it, delete the file " CLOCK_MARK_FILE                         \
-	" in the data directory; "                                             \
-	"see doc/operations/clock.md"
+	"would not resume after an outage; repair NTP%s; see "                 \
+	"doc/operations/clock.md"
+#define WITHOUT_NTP_TEXT                                                       \
+	", or if the machine is to run without it, delete the "                \
+	"file " CLOCK_MARK_FILE " in the data directory"
 #define ACCEPTED_TEXT                                                          \
 	"block time jumped by %s, and this machine's clock is not known to "   \
 	"be synchronised; check the date; with the setting \"clock_jumps: "    \
@@ -70,12 +70,11 @@ static void watch_sync(struct node *n)
 	struct clock_hold *h = &n->clock_hold;
 	struct err_text text = {""};
 
-	if (clock_sync_query() != CLOCK_SYNC_YES) {
-		if (h->is_marked &&
-		    !file_is_there(n->config->data_dir, CLOCK_MARK_FILE))
-			h->has_seen_sync = h->is_marked = false;
+	if (h->is_marked &&
+	    !file_is_there(n->config->data_dir, CLOCK_MARK_FILE))
+		h->has_seen_sync = h->is_marked = false;
+	if (clock_sync_query() != CLOCK_SYNC_YES)
 		return;
-	}
 	h->accepted_ms = 0;
 	if (h->has_seen_sync || !clock_hold_is_enabled(n))
 		return;
@@ -245,6 +244,7 @@ void clock_hold_health(const struct node *n, struct admin_check *row)
 			 span_text(span, n->clock_hold.accepted_ms));
 	} else if (row->ok && has_lost_sync(n)) {
 		row->is_warning = true;
-		snprintf(row->text, sizeof(row->text), LOST_TEXT);
+		snprintf(row->text, sizeof(row->text), LOST_TEXT,
+			 has_mode(n, "auto") ? WITHOUT_NTP_TEXT : "");
 	}
 }
