@@ -83,6 +83,7 @@ struct question {
 	json_t *questions;
 	enum form form;
 	uint64_t number;
+	unsigned calls; /* that endpoints have received */
 	unsigned tried; /* end points, a bit each */
 	unsigned at;	/* the end point it is with */
 	struct end_point
@@ -304,6 +305,7 @@ static void deliver(struct question *q)
 	if (!q->pinned) {
 		q->rpc->status.in_use = b->from;
 		q->rpc->status.unconfirmed = q->error != ERR_OK;
+		q->rpc->status.request_calls = q->calls;
 	}
 	if (b->failed && q->form != FORM_EACH)
 		finish(q, chain_result_error(b->failed, &text), NULL,
@@ -541,10 +543,12 @@ static void on_reply(void *context, const struct chain_reply *reply)
 	q->post = NULL;
 	DL_DELETE(rpc->asked, q);
 	/* An outage must not use up the budget. */
-	if (reply->status != 0)
+	if (reply->status != 0) {
+		q->calls += chain_request_calls(&q->request);
 		chain_budget_spend(&rpc->budget,
 				   chain_request_calls(&q->request),
 				   clock_mono_ms());
+	}
 	/* Somebody else may be behind the URL now. */
 	if (reply->new_connection)
 		rpc->end_point[q->at].proven_until_ms = 0;

@@ -108,6 +108,8 @@ struct chain_rpc_status {
 	/* An endpoint failed during the last delivered request, and may have
 	 * acted on it whatever the response says. */
 	bool unconfirmed;
+	/* The calls of that request, with all repetitions and checks. */
+	unsigned request_calls;
 	/* Of the end point in use: */
 	unsigned batch_max; /* 0: no limit is known; 1: single calls */
 	bool splits;	    /* a batch has taken several requests */
