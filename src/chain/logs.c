@@ -213,6 +213,25 @@ void log_pager_passed(struct log_pager *p, const struct log_page *page)
 		(unsigned)least(2 * (uint64_t)p->ranges_max, LOG_RANGES_MAX);
 }
 
+uint64_t log_pager_calls(const struct log_pager *p, uint64_t blocks)
+{
+	const uint64_t span = p->span.good > 0 ? p->span.good : p->span.size;
+	const uint64_t ranges = (blocks + span - 1) / span;
+	const uint64_t in_page = least(LOG_RANGES_MAX, p->span.most / span);
+
+	return ranges + ((ranges + in_page - 1) / in_page);
+}
+
+bool log_pager_is_settled(const struct log_pager *p)
+{
+	const struct chain_limit *span = &p->span;
+
+	/* Passes are counted only after the bisection has ended. */
+	return span->size == span->good &&
+	       (span->refused == 0 || span->passes > 0) &&
+	       p->ranges_max == LOG_RANGES_MAX;
+}
+
 bool log_pager_shrink(struct log_pager *p, const struct log_page *page)
 {
 	const bool may_pass = !p->has_failed && page->span <= p->span.good;

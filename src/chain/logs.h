@@ -80,6 +80,12 @@ struct log_page log_pager_first(const struct log_pager *p, uint64_t from,
 struct log_page log_pager_last(const struct log_pager *p, uint64_t from,
 			       uint64_t to);
 void log_pager_passed(struct log_pager *p, const struct log_page *page);
+/* The calls that `blocks` blocks need at the size that has passed, with one
+ * more call in each page. */
+uint64_t log_pager_calls(const struct log_pager *p, uint64_t blocks);
+/* Whether the next page has the largest size that the endpoint is known to
+ * accept. */
+bool log_pager_is_settled(const struct log_pager *p);
 /* Call this after any failure, because a wide range may be refused, time out or
  * contain too many logs. A size that has passed before is lowered only after
  * two failures in a row. Returns false if no smaller page exists. */

@@ -123,6 +123,7 @@ tests_unit_bridge_test_power_LDADD = $(tests_unit_bridge_suites_LDADD)
 # ---- chain
 
 UNIT_CHAIN = \
+	tests/unit/chain/test_block_set.c \
 	tests/unit/chain/test_call_result.c \
 	tests/unit/chain/test_chain_answer.c \
 	tests/unit/chain/test_chain_budget.c \
@@ -133,6 +134,7 @@ UNIT_CHAIN = \
 	tests/unit/chain/test_chain_reader.c \
 	tests/unit/chain/test_fees.c \
 	tests/unit/chain/test_journal.c \
+	tests/unit/chain/test_scan_allowance.c \
 	tests/unit/chain/test_url.c
 UNIT_SUITES += $(UNIT_CHAIN:.c=)
 $(UNIT_CHAIN:.c=): tests/unit/chain/suites$(EXEEXT)

@@ -9,6 +9,8 @@
 #include "bridge/reading/contract_calls.h"
 #include "bridge/mainchain.h"
 #include "chain/anchor_check.h"
+#include "chain/anchor_file.h"
+#include "chain/anchor_reader.h"
 #include "governance/records/retired.h"
 #include "monitor/readings.h"
 
@@ -24,9 +26,10 @@
 #define SLICE_ANCHORS ((size_t)2 * ANCHOR_PAGE_ANCHORS)
 #define SLICE_REST_MS 5U
 /* The time within which a new anchor must reach the gateway. */
-#define OVERDUE_MS	UINT64_C(3600000)
-#define REREAD_MAX_MS	UINT64_C(86400000)
-#define SAVED_BYTES_MAX ((size_t)1 << 20)
+#define OVERDUE_MS     UINT64_C(3600000)
+#define BACKOFF_MAX_MS UINT64_C(86400000)
+
+#define SPENT "the daily allowance of calls for anchors is spent"
 
 struct anchor_watch {
 	struct bridge_chain *chain;
@@ -34,22 +37,33 @@ struct anchor_watch {
 	struct anchor_reader reader;
 	struct anchor_check check;
 	struct anchor_horizon horizon;
-	enum { WATCH_IDLE, WATCH_READ, WATCH_WAIT, WATCH_COMPARE } step;
+	enum { WATCH_IDLE, WATCH_WAIT, WATCH_COMPARE } step;
+	/* A pass reads the head and the new blocks. Old blocks are read between
+	 * passes. */
+	bool is_in_pass;
+
+	struct scan_allowance allowance;
+	enum scan_share share; /* that pays for the pass or the request */
+	uint64_t prepaid;      /* calls of the request in progress */
+	bool is_unsaved;
+	struct lasting save_failure;
 
 	/* Monotonic times. */
-	uint64_t resume_ms; /* of WATCH_READ */
+	uint64_t resume_ms; /* of the next request */
 	uint64_t ended_ms;  /* of the last pass; 0: none */
-	uint64_t reread_ms; /* when an incomplete log is read from its start */
+	uint64_t retry_ms;  /* of old blocks after a failure; 0: no failure */
 	uint64_t backoff_ms;
+	uint64_t unread_at_failure;
 
 	uint64_t began_wall_ms;
 	uint64_t confirmed; /* the ledger's newest anchor when the pass began */
-	uint64_t saved;	    /* log.final in the file */
 	uint32_t page_number; /* of `page`; 0: none */
 	struct anchor_page page;
 
-	/* The result of the last pass that could read the chain. */
+	struct err_text unreadable; /* why the last pass read nothing */
+	/* The result of the last comparison. */
 	bool has_verdict;
+	bool is_progress; /* the verdict only waits for unread blocks */
 	enum anchor_verdict verdict;
 	struct err_text text;
 	uint64_t newest_made_ms;	   /* 0: no anchor matches */
@@ -93,29 +107,66 @@ static void load(struct anchor_watch *w)
 	size_t size;
 
 	if (find_file(path, w) != ERR_OK ||
-	    file_read(&data, &size, path, SAVED_BYTES_MAX, NULL) != ERR_OK)
+	    file_read(&data, &size, path, ANCHOR_FILE_BYTES_MAX, NULL) !=
+		    ERR_OK)
 		return;
-	if (anchor_log_decode(&w->log, (struct bytes){data, size}))
-		w->saved = w->log.final;
+	(void)anchor_file_decode(&w->log, &w->allowance,
+				 (struct bytes){data, size});
 	free(data);
 }
 
-/* A missing or old file only makes the next start slower. */
 static void save(struct anchor_watch *w)
 {
 	char path[FILE_PATH_BYTES];
 	struct err_text problem = {""};
 	struct bytes data;
 
-	if (w->log.incomplete.text[0] || w->log.final == w->saved ||
-	    find_file(path, w) != ERR_OK)
+	w->is_unsaved = false;
+	if (find_file(path, w) != ERR_OK)
 		return;
-	data = anchor_log_encode(&w->log);
-	if (data.size <= SAVED_BYTES_MAX &&
-	    file_replace(path, data.data, data.size, 0600, &problem) != ERR_OK)
+	data = anchor_file_encode(&w->log, &w->allowance);
+	if (file_replace(path, data.data, data.size, 0600, &problem) == ERR_OK)
+		(void)lasting_is_over(&w->save_failure);
+	else if (lasting_is_due(&w->save_failure, clock_mono_ms()))
 		log_warn(CHAIN, "%s", problem.text);
-	w->saved = w->log.final;
 	free((void *)data.data);
+}
+
+/* ---- The allowance ---- */
+
+static uint64_t calls_left(const struct anchor_watch *w, enum scan_share share)
+{
+	return scan_allowance_left(&w->allowance, share, network_time_ms());
+}
+
+static void spend(struct anchor_watch *w, uint64_t calls)
+{
+	scan_allowance_spend(&w->allowance, w->share, calls, network_time_ms());
+	w->is_unsaved = true;
+}
+
+/* These calls also count against calls_per_day. Once that budget slows the
+ * polling for new work, they continue only at an even pace. */
+static bool may_spend(const struct anchor_watch *w, enum scan_share share,
+		      uint64_t calls)
+{
+	const uint64_t poll_ms = client_poll_ms(w->chain);
+
+	return calls_left(w, share) >= calls &&
+	       (scan_allowance_is_on_pace(&w->allowance, share,
+					  network_time_ms()) ||
+		(share == SCAN_OLD &&
+		 chain_rpc_pace(w->chain->rpc, poll_ms) == poll_ms));
+}
+
+/* A pass uses the share of old blocks only if no old block waits for it. */
+static bool choose_share_of_pass(struct anchor_watch *w)
+{
+	const uint64_t calls = ANCHOR_HEAD_CALLS + ANCHOR_PAGE_CALLS;
+
+	w->share = may_spend(w, SCAN_NEW, calls) ? SCAN_NEW : SCAN_OLD;
+	return w->share == SCAN_NEW || (w->reader.state != ANCHOR_READS_PAGES &&
+					may_spend(w, SCAN_OLD, calls));
 }
 
 /* ---- The ledger ---- */
@@ -205,43 +256,52 @@ static const struct chain_anchor *overdue_at(const struct anchor_watch *w,
 	return a && time_ms > a->made_ms + OVERDUE_MS ? a : NULL;
 }
 
-/* ---- A pass ---- */
+/* ---- The comparison ---- */
 
-static void end_pass(struct anchor_watch *w)
+static void begin_comparison(struct anchor_watch *w)
 {
-	w->step = WATCH_IDLE;
-	w->ended_ms = clock_mono_ms();
-	if (w->reader.from > 0)
-		return;
-	/* Reading all blocks again is costly, and may never succeed. */
-	w->backoff_ms =
-		w->log.incomplete.text[0] || w->reader.error
-			? (2 * w->backoff_ms) +
-				  (SOON_POLLS * client_poll_ms(w->chain))
-			: 0;
-	if (w->backoff_ms > REREAD_MAX_MS)
-		w->backoff_ms = REREAD_MAX_MS;
-	w->reread_ms = w->ended_ms + w->backoff_ms;
+	w->check = (struct anchor_check){.next = 0};
+	w->step = WATCH_COMPARE;
+}
+
+/* start_block only estimates the end, which is the deployment's event. */
+static void describe_progress(struct err_text *out,
+			      const struct anchor_watch *w)
+{
+	const struct block_set *unread = &w->log.unread;
+	const uint64_t start = w->chain->config->start_block;
+	const bool knows_end = start > 0 && unread->range[0].to >= start;
+
+	err_set(out, ERR_NOT_PROVEN,
+		"the scan of old anchors is at block %" PRIu64
+		", with %s%" PRIu64 " blocks left and up to %" PRIu64
+		" calls a day; wider log ranges or a higher calls_per_day "
+		"speed it up",
+		unread->range[unread->count - 1].to,
+		knows_end ? "" : "at most ",
+		block_set_size(unread, knows_end ? start : 0),
+		scan_allowance_per_day(&w->allowance, SCAN_OLD));
 }
 
 static void conclude(struct anchor_watch *w)
 {
-	const struct chain_anchor *unsent = overdue_at(w, w->began_wall_ms);
 	const enum anchor_verdict before = w->verdict;
+	const bool was_progress = w->is_progress;
 
 	w->verdict = anchor_check_verdict(&w->check, &w->log, &w->text);
-	if (w->verdict != before && w->verdict >= ANCHORS_NOT_PROVEN)
+	w->is_progress = w->verdict == ANCHORS_NOT_PROVEN &&
+			 w->log.unread.count > 0 && w->retry_ms == 0;
+	if (w->is_progress)
+		describe_progress(&w->text, w);
+	if (w->verdict >= ANCHORS_NOT_PROVEN && !w->is_progress &&
+	    (w->verdict != before || was_progress))
 		log_warn(CHAIN, "%s: %s", w->chain->name, w->text.text);
+	else if (w->is_progress != was_progress)
+		log_info(CHAIN, "%s: %s", w->chain->name, w->text.text);
 	w->has_verdict = true;
 	w->newest_made_ms = w->check.newest_made_ms;
-	w->overdue = 0;
-	if (unsent) {
-		w->overdue = unsent->data.height;
-		w->overdue_made_ms = unsent->made_ms;
-	}
 	anchor_log_compact(&w->log);
-	save(w);
-	end_pass(w);
+	w->step = WATCH_IDLE;
 }
 
 static void compare_slice(struct anchor_watch *w)
@@ -260,45 +320,126 @@ static void compare_slice(struct anchor_watch *w)
 				  clock_mono_ms() + SLICE_REST_MS);
 }
 
-static void on_response(void *context, enum err e, const json_t *results,
-			const char *data, const struct err_text *text)
-{
-	struct anchor_watch *w = context;
+/* ---- Reading ---- */
 
-	(void)data;
-	anchor_reader_take(&w->reader, e, results, text);
-	w->step = WATCH_READ;
-	w->resume_ms = clock_mono_ms() +
-		       (anchor_reader_waits(&w->reader) ? PAUSE_MS : 0);
-	mainchain_look_at(w->chain->main, w->resume_ms);
-	if (!w->reader.is_over)
-		return;
-	anchor_reader_fini(&w->reader);
-	if (w->reader.error) {
-		end_pass(w);
+static void end_pass(struct anchor_watch *w)
+{
+	const struct chain_anchor *unsent = overdue_at(w, w->began_wall_ms);
+
+	w->is_in_pass = false;
+	w->ended_ms = clock_mono_ms();
+	if (!w->reader.has_extended) {
+		if (!w->reader.error)
+			anchor_reader_stop(&w->reader, SPENT);
+		w->unreadable = w->reader.text;
+		/* The saved anchors can already contradict the ledger. */
+		if (!w->has_verdict) {
+			w->log.incomplete = w->unreadable;
+			begin_comparison(w);
+		}
 		return;
 	}
+	w->unreadable.text[0] = '\0';
+	w->overdue = unsent ? unsent->data.height : 0;
+	w->overdue_made_ms = unsent ? unsent->made_ms : 0;
 	anchor_horizon_advance(
 		&w->horizon, w->log.final,
 		ledger_last_block(w->chain->main->host.ledger)->time_ms,
 		w->began_wall_ms);
-	w->check = (struct anchor_check){.next = 0};
-	w->step = WATCH_COMPARE;
+	begin_comparison(w);
+}
+
+/* After a long outage, most of the new blocks are left to be read as old
+ * blocks, so that they do not use the calls for the next anchors. */
+static bool is_pass_over(const struct anchor_watch *w)
+{
+	const struct anchor_reader *r = &w->reader;
+	const uint64_t calls =
+		log_pager_calls(&r->scan.pager, anchor_reader_new_left(r));
+
+	return anchor_reader_is_over(r) ||
+	       (r->has_extended &&
+		(calls == 0 || calls > scan_allowance_burst(&w->allowance)));
+}
+
+/* An endpoint may never return some logs, so the pause grows until the scan
+ * gets further than before. */
+static void back_off(struct anchor_watch *w)
+{
+	const uint64_t unread = block_set_size(&w->log.unread, 0);
+
+	if (unread < w->unread_at_failure)
+		w->backoff_ms = 0;
+	w->unread_at_failure = unread;
+	w->backoff_ms =
+		(2 * w->backoff_ms) + (SOON_POLLS * client_poll_ms(w->chain));
+	if (w->backoff_ms > BACKOFF_MAX_MS)
+		w->backoff_ms = BACKOFF_MAX_MS;
+	w->retry_ms = clock_mono_ms() + w->backoff_ms;
+}
+
+static void on_response(void *context, enum err e, const json_t *results,
+			const char *data, const struct err_text *text)
+{
+	struct anchor_watch *w = context;
+	const struct anchor_reader *r = &w->reader;
+	const uint64_t read_before = r->blocks_read;
+	struct chain_rpc_status rpc;
+
+	(void)data;
+	chain_rpc_status(w->chain->rpc, &rpc);
+	if (!e)
+		spend(w, rpc.request_calls > w->prepaid
+				 ? rpc.request_calls - w->prepaid
+				 : 0);
+	anchor_reader_take(&w->reader, e, results, text);
+	w->step = WATCH_IDLE;
+	w->resume_ms =
+		clock_mono_ms() + (anchor_reader_waits(r) ? PAUSE_MS : 0);
+	mainchain_look_at(w->chain->main, w->resume_ms);
+	if (r->state == ANCHOR_READ_ALL)
+		w->retry_ms = w->backoff_ms = 0;
+	else if (r->error && r->has_extended)
+		back_off(w);
+	else if (!w->is_in_pass && r->blocks_read > read_before)
+		w->retry_ms = 0;
+	if (w->is_in_pass) {
+		if (is_pass_over(w))
+			end_pass(w);
+	} else if (r->error || r->blocks_read > read_before) {
+		begin_comparison(w);
+	}
+}
+
+/* A page is paid and saved before it is requested, so that a crash does not
+ * return its calls. The head is paid only if the endpoint responds, so that an
+ * outage costs nothing. */
+static void send_requests(struct anchor_watch *w)
+{
+	const bool is_page = w->reader.state == ANCHOR_READS_PAGES;
+	json_t *requests =
+		anchor_reader_requests(&w->reader, calls_left(w, w->share));
+
+	w->prepaid = is_page ? json_array_size(requests) : 0;
+	if (is_page) {
+		spend(w, w->prepaid);
+		save(w);
+	}
+	w->step = WATCH_WAIT;
+	chain_rpc_each(w->chain->rpc, requests, on_response, w);
 }
 
 static bool is_due(const struct anchor_watch *w, uint64_t now)
 {
 	const struct bridge_chain *c = w->chain;
 	const bool is_urgent =
-		w->reader.error || w->check.awaited.count > 0 ||
+		w->unreadable.text[0] || w->check.awaited.count > 0 ||
 		w->check.unavailable.count > 0 ||
 		(w->overdue == 0 && overdue_at(w, network_time_ms())) ||
 		w->confirmed != newest_confirmed(client_governance(c)) ||
-		(w->log.incomplete.text[0] && now >= w->reread_ms);
+		(w->reader.error && now >= w->retry_ms);
 	const uint64_t polls = is_urgent ? SOON_POLLS : ROUTINE_POLLS;
 
-	if (w->log.final == 0 && now < w->reread_ms)
-		return false;
 	return w->ended_ms == 0 ||
 	       now >= w->ended_ms + chain_rpc_pace(c->rpc,
 						   polls * client_poll_ms(c));
@@ -317,12 +458,42 @@ static bool may_read(const struct anchor_watch *w, uint64_t now)
 
 static void begin_pass(struct anchor_watch *w, uint64_t now)
 {
-	anchor_reader_init(&w->reader, &w->log,
-			   w->log.incomplete.text[0] && now >= w->reread_ms);
+	anchor_reader_restart(&w->reader);
 	w->began_wall_ms = network_time_ms();
 	w->confirmed = newest_confirmed(client_governance(w->chain));
 	w->resume_ms = now;
-	w->step = WATCH_READ;
+	w->is_in_pass = true;
+}
+
+static void continue_pass(struct anchor_watch *w)
+{
+	if (calls_left(w, w->share) < ANCHOR_PAGE_CALLS)
+		w->share = SCAN_NEW;
+	if (calls_left(w, w->share) < ANCHOR_PAGE_CALLS)
+		end_pass(w);
+	else
+		send_requests(w);
+}
+
+static void read_next(struct anchor_watch *w, uint64_t now)
+{
+	scan_allowance_follow_clock(&w->allowance, network_time_ms());
+	if (!w->is_in_pass && is_due(w, now)) {
+		if (choose_share_of_pass(w))
+			begin_pass(w, now);
+		else if (w->ended_ms == 0)
+			end_pass(w);
+	}
+	if (!may_read(w, now))
+		return;
+	if (w->is_in_pass) {
+		continue_pass(w);
+	} else if (w->reader.state == ANCHOR_READS_PAGES &&
+		   now >= w->retry_ms &&
+		   may_spend(w, SCAN_OLD, ANCHOR_PAGE_CALLS)) {
+		w->share = SCAN_OLD;
+		send_requests(w);
+	}
 }
 
 static struct anchor_watch *watch_new(struct bridge_chain *c)
@@ -333,7 +504,9 @@ static struct anchor_watch *watch_new(struct bridge_chain *c)
 	w->log.gateway = *gateway_of(c);
 	w->log.genesis = c->main->host.genesis_hash;
 	w->log.finality_depth = c->config->finality_depth;
+	w->allowance.budget = c->config->calls_per_day;
 	load(w);
+	anchor_reader_init(&w->reader, &w->log);
 	return w;
 }
 
@@ -344,7 +517,6 @@ void anchor_watch_free(struct anchor_watch **watch)
 	if (!w)
 		return;
 	chain_rpc_forget(w->chain->rpc, w);
-	anchor_reader_fini(&w->reader);
 	anchor_log_fini(&w->log);
 	free(w);
 	*watch = NULL;
@@ -367,15 +539,12 @@ void anchor_watch_poll(struct bridge_chain *c)
 	if (w->overdue > 0 &&
 	    w->confirmed != newest_confirmed(client_governance(c)))
 		w->overdue = 0;
-	if (w->step == WATCH_IDLE && is_due(w, now))
-		begin_pass(w, now);
-	if (w->step == WATCH_READ && may_read(w, now)) {
-		w->step = WATCH_WAIT;
-		chain_rpc_each(c->rpc, anchor_reader_requests(&w->reader),
-			       on_response, w);
-	} else if (w->step == WATCH_COMPARE) {
+	if (w->step == WATCH_COMPARE)
 		compare_slice(w);
-	}
+	if (w->step == WATCH_IDLE)
+		read_next(w, now);
+	if (w->step == WATCH_IDLE && w->is_unsaved)
+		save(w);
 }
 
 /* ---- Reports ---- */
@@ -394,10 +563,10 @@ static bool describe(struct err_text *out, const struct anchor_watch *w)
 		*out = w->text;
 		return true;
 	}
-	if (w->reader.error) {
+	if (w->unreadable.text[0]) {
 		err_set(out, ERR_NOT_PROVEN,
 			"not proven: cannot read the gateway's anchors: %.150s",
-			w->reader.text.text);
+			w->unreadable.text);
 		return true;
 	}
 	if (!w->has_verdict)

@@ -1,9 +1,10 @@
 /* The repeated comparison of the main chain's anchors with this node's ledger.
  * It needs only an RPC endpoint, so it also runs on an observer.
  *
- * The first pass reads all of the gateway's anchors, and later passes read only
- * new blocks. The file `anchors.checked` keeps that position across restarts,
- * with the anchors that must be compared again. SPEC main-chain 6. */
+ * Passes read the new blocks, and older blocks are read between passes, both
+ * within chain/scan_allowance.h. The file `anchors.checked` keeps the position,
+ * the spent calls and the anchors that must be compared again across restarts.
+ * SPEC main-chain 6. */
 #ifndef BCAI_BRIDGE_CHECKS_ANCHOR_WATCH_H
 #define BCAI_BRIDGE_CHECKS_ANCHOR_WATCH_H
 

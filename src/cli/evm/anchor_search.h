@@ -9,9 +9,9 @@
 	"use an RPC endpoint that returns all logs since the gateway's "       \
 	"deployment"
 
-/* Read all anchors into `log`, and show the progress. Unavailable logs are no
- * error, but set log->incomplete. There is no time limit without --timeout,
- * because years of small block ranges can take minutes. */
+/* Read the anchors that `log` lacks. Prints the expected cost of a long scan,
+ * and the progress. Unavailable logs are no error, but set log->incomplete.
+ * There is no limit on calls, and none on time without --timeout. */
 enum err anchor_search(struct anchor_log *log, struct chain_client *client,
 		       const struct cli *cli, struct err_text *text) MUST_USE;
 

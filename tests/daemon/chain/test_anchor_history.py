@@ -5,10 +5,11 @@ from typing import Any
 
 import pytest
 
+from lib.anchoring import anchor_a_result, end_a_proposal, gateway_height, wait_row
 from lib.assertions import expect, expect_in
 from lib.backups import at, copy, put_back
 from lib.basics import wait_until
-from lib.chain_network import DAY_S, network, wait_anchored, wait_final, wait_outcome
+from lib.chain_network import DAY_S, network, wait_anchored, wait_outcome
 from lib.context import Context
 from lib.decisions import VOTERS, propose
 from lib.endpoint import EndPoint
@@ -23,11 +24,6 @@ CHECK_FAILED = 6
 STAGGER_MS = 500
 
 
-def gateway_height(net: Network) -> int:
-    chain = net.chains[0]
-    return int(chain.call(chain.gateway, "lastAnchor()(uint64)"))
-
-
 def anchor_option(net: Network, url: str | None = None) -> list[str]:
     chain = net.chains[0]
     return ["--anchor", f"{chain.gateway}@{url or chain.url}"]
@@ -35,18 +31,6 @@ def anchor_option(net: Network, url: str | None = None) -> list[str]:
 
 def pay(node: Node) -> None:
     node.cli("stake", "transfer", "bob_dev", "1", "--as", "alice_whale", expect=0)
-
-
-def end_a_proposal(net: Network) -> int:
-    """Unlike a transfer, this also works immediately after a restore."""
-    number = int(net.propose("henry_dao", net.nodes[0]))
-    net.nodes[0].cli("proposal", "cancel", str(number), "--as", "henry_dao", expect=0)
-    return number
-
-
-def anchor_a_result(net: Network) -> int:
-    """Returns the height of an anchor that has a new outcome."""
-    return int(wait_anchored(net.nodes[0], end_a_proposal(net))["height"])
 
 
 def anchor_a_vote(net: Network, choice: str, state: str) -> int:
@@ -71,14 +55,6 @@ def verify(node: Node | Source, history: str, *words: str) -> Row:
            (history, 0 if history == "match" else CHECK_FAILED))
     expect("valid", done.data["valid"], history == "match")
     return dict(done.data)
-
-
-def wait_row(net: Network, node: Node | Source, text: str) -> Row:
-    """Wait until the row `anchors` of `health` contains `text`."""
-    def matching() -> Row | None:
-        return next((row for row in node.rpc("node.health")["checks"]
-                     if row["name"] == "anchors" and text in row["text"]), None)
-    return dict(wait_final(net, f"the row anchors of {node.name} has {text!r}", matching, 120))
 
 
 def wait_alert(node: Node | Source, name: str) -> None:

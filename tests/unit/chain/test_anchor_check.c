@@ -2,6 +2,8 @@
  * comparison with a history. */
 #include "chain/abi.h"
 #include "chain/anchor_check.h"
+#include "chain/anchor_file.h"
+#include "chain/anchor_reader.h"
 #include "chain/values.h"
 
 #include <setjmp.h>
@@ -22,8 +24,11 @@ static struct world {
 	json_t *logs;
 	uint64_t head, final, last_anchor, network;
 	uint64_t oldest_block; /* the endpoint has dropped older logs */
+	uint64_t widest_range; /* 0: any */
 	uint64_t lowest_requested;
+	uint64_t calls_max; /* of one reading; 0: any number */
 	struct anchor_log log;
+	struct scan_allowance allowance;
 
 	/* The history: the creation time of each anchor, or 0. */
 	uint64_t made_ms[HEIGHTS];
@@ -89,16 +94,22 @@ static uint64_t quantity(const json_t *object, const char *key)
 static json_t *logs_in(const json_t *filter)
 {
 	const uint64_t from = quantity(filter, "fromBlock");
-	json_t *found = json_array();
+	const uint64_t to = quantity(filter, "toBlock");
+	json_t *found;
 
+	if (world.widest_range > 0 && to - from >= world.widest_range) {
+		found = json_pack("{ss}", "words", "the range is too wide");
+		json_object_set_new_nocheck(found, "\xff", json_false());
+		return found;
+	}
+	found = json_array();
 	if (from < world.lowest_requested)
 		world.lowest_requested = from;
 	for (size_t i = 0; i < json_array_size(world.logs); i++) {
 		json_t *log = json_array_get(world.logs, i);
 		const uint64_t block = quantity(log, "blockNumber");
 
-		if (block >= from && block >= world.oldest_block &&
-		    block <= quantity(filter, "toBlock"))
+		if (block >= from && block >= world.oldest_block && block <= to)
 			json_array_append(found, log);
 	}
 	return found;
@@ -118,16 +129,20 @@ static json_t *result_of(const json_t *request, size_t index)
 			  : words(world.network, 5);
 }
 
-static enum err read_log(bool from_start)
+/* Returns an error only if nothing was read. */
+static enum err read_log(void)
 {
+	uint64_t left = world.calls_max > 0 ? world.calls_max : 100000;
 	struct anchor_reader r;
 
 	world.lowest_requested = UINT64_MAX;
-	anchor_reader_init(&r, &world.log, from_start);
-	while (!r.is_over) {
-		json_t *requests = anchor_reader_requests(&r);
+	anchor_reader_init(&r, &world.log);
+	while (!anchor_reader_is_over(&r) && left >= ANCHOR_PAGE_CALLS) {
+		json_t *requests = anchor_reader_requests(&r, left);
 		json_t *results = json_array();
 
+		assert_true(json_array_size(requests) <= left);
+		left -= json_array_size(requests);
 		for (size_t i = 0; i < json_array_size(requests); i++)
 			json_array_append_new(
 				results,
@@ -136,8 +151,30 @@ static enum err read_log(bool from_start)
 		json_decref(requests);
 		json_decref(results);
 	}
-	anchor_reader_fini(&r);
-	return r.error;
+	return r.has_extended ? ERR_OK : r.error;
+}
+
+static void restart(void)
+{
+	const struct bytes saved =
+		anchor_file_encode(&world.log, &world.allowance);
+
+	anchor_log_fini(&world.log);
+	world.allowance = (struct scan_allowance){.budget = 0};
+	assert_true(anchor_file_decode(&world.log, &world.allowance, saved));
+	free((void *)saved.data);
+}
+
+static void pass_blocks(uint64_t count)
+{
+	world.final = world.head += count;
+}
+
+/* A reading then covers about 300 blocks. */
+static void limit_readings(void)
+{
+	world.widest_range = 10;
+	world.calls_max = 60;
 }
 
 /* ---- The history ---- */
@@ -158,7 +195,7 @@ static enum anchor_presence find(void *context, const struct logged_anchor *a,
 /* A pass as a node makes it. */
 static void expect(enum anchor_verdict verdict, const char *text)
 {
-	assert_int_equal(read_log(false), ERR_OK);
+	assert_int_equal(read_log(), ERR_OK);
 	world.check = (struct anchor_check){.next = 0};
 	while (!anchor_check_step(&world.check, &world.log, &world.history, 2))
 		;
@@ -283,7 +320,7 @@ static void anchors_of_other_networks_are_ignored(void **state)
 	expect(ANCHORS_MATCH, "up to height 10");
 	hand_over(OTHER);
 	store_anchor(7);
-	assert_int_equal(read_log(true), ERR_OK);
+	anchor_log_fini(&world.log);
 	expect(ANCHORS_MATCH, "up to height 10");
 }
 
@@ -296,7 +333,6 @@ static void omitted_logs_prove_nothing_but_a_contradiction(void **state)
 	make_anchor(20, 200);
 	expect(ANCHORS_NOT_PROVEN, "omits old logs");
 	world.oldest_block = 0;
-	assert_int_equal(read_log(true), ERR_OK);
 	expect(ANCHORS_MATCH, "up to height 20");
 	world.last_anchor = 30;
 	expect(ANCHORS_NOT_PROVEN, "omits the event of anchor 30");
@@ -324,7 +360,7 @@ static void an_endpoint_that_lags_does_not_erase_a_contradiction(void **state)
 	expect(ANCHORS_CONTRADICTED, "anchor 20,");
 	world.final = --world.head;
 	world.last_anchor = 10;
-	assert_int_equal(read_log(false), ERR_CHAIN_ANSWER);
+	assert_int_equal(read_log(), ERR_CHAIN_ANSWER);
 	world.head++;
 	make_anchor(30, 300);
 	expect(ANCHORS_CONTRADICTED, "anchor 20,");
@@ -341,20 +377,147 @@ a_saved_log_reads_only_new_blocks_and_notices_a_restore(void **state)
 	expect(ANCHORS_MATCH, "up to height 1500");
 	assert_int_equal(world.check.matched.count, 1500);
 	assert_int_equal(world.log.count, 1);
-	saved = anchor_log_encode(&world.log);
+	saved = anchor_file_encode(&world.log, &world.allowance);
 	anchor_log_fini(&world.log);
-	world.log.final = 0;
 	world.log.gateway.b[1] = 1;
-	assert_false(anchor_log_decode(&world.log, saved));
+	assert_false(anchor_file_decode(&world.log, &world.allowance, saved));
 	world.log.gateway.b[1] = 0;
-	assert_false(anchor_log_decode(
-		&world.log, (struct bytes){saved.data, saved.size - 1}));
-	assert_true(anchor_log_decode(&world.log, saved));
+	assert_false(
+		anchor_file_decode(&world.log, &world.allowance,
+				   (struct bytes){saved.data, saved.size - 1}));
+	assert_true(anchor_file_decode(&world.log, &world.allowance, saved));
 	free((void *)saved.data);
 
 	world.made_ms[1500] = 0;
 	make_anchor(1600, 1600);
 	expect(ANCHORS_CONTRADICTED, "anchor 1500,");
+	assert_int_equal(world.lowest_requested, world.head);
+}
+
+/* Read and restart until the log is complete. Returns the number of readings.
+ */
+static unsigned read_with_restarts(void)
+{
+	unsigned readings = 0;
+
+	do {
+		assert_in_range(++readings, 1, 100);
+		restart();
+		assert_int_equal(read_log(), ERR_OK);
+	} while (world.log.unread.count > 0);
+	return readings;
+}
+
+static void a_limited_scan_continues_after_restarts(void **state)
+{
+	(void)state;
+	limit_readings();
+	store_anchor(10);
+	pass_blocks(3000);
+	make_anchor(20, 200);
+	expect(ANCHORS_NOT_PROVEN, "unread");
+	assert_int_equal(world.check.newest.height, 20);
+	assert_in_range(read_with_restarts(), 5, 20);
+	expect(ANCHORS_CONTRADICTED, "anchor 10,");
+}
+
+static void new_anchors_are_checked_before_old_blocks(void **state)
+{
+	(void)state;
+	limit_readings();
+	pass_blocks(3000);
+	make_anchor(10, 100);
+	expect(ANCHORS_NOT_PROVEN, "unread");
+	pass_blocks(3000);
+	store_anchor(5);
+	expect(ANCHORS_CONTRADICTED, "anchor 5,");
+	assert_int_equal(world.log.unread.count, 2);
+}
+
+static void a_drop_waits_for_its_anchor(void **state)
+{
+	(void)state;
+	limit_readings();
+	store_anchor(20);
+	pass_blocks(1000);
+	emit("AnchorDropped(uint64)", 20, json_string("0x"));
+	make_anchor(30, 300);
+	assert_true(read_with_restarts() > 1);
+	expect(ANCHORS_ACKNOWLEDGED,
+	       "anchor 20, which the network has dropped");
+}
+
+static void a_handover_hides_no_anchor_from_a_limited_scan(void **state)
+{
+	(void)state;
+	limit_readings();
+	store_anchor(5);
+	pass_blocks(500);
+	hand_over(OURS);
+	pass_blocks(500);
+	store_anchor(10);
+	pass_blocks(500);
+	hand_over(OTHER);
+	store_anchor(7);
+	pass_blocks(500);
+	hand_over(OURS);
+	make_anchor(30, 300);
+	assert_true(read_with_restarts() > 1);
+	expect(ANCHORS_CONTRADICTED, "anchor 10,");
+}
+
+static void the_anchor_before_unread_blocks_is_kept(void **state)
+{
+	(void)state;
+	limit_readings();
+	world.history.gap = (struct history_gap){1000, 61000};
+	make_anchor(10, 62000);
+	expect(ANCHORS_MATCH, "up to height 10");
+	store_anchor(20);
+	pass_blocks(1000);
+	make_anchor(30, 63000);
+	expect(ANCHORS_NOT_PROVEN, "unread");
+	(void)read_with_restarts();
+	expect(ANCHORS_CONTRADICTED, "anchor 20,");
+}
+
+static void the_file_keeps_the_allowance_of_any_log(void **state)
+{
+	(void)state;
+	world.log.final = 7;
+	world.log.count = ANCHOR_FILE_BYTES_MAX / HASH_BYTES;
+	scan_allowance_spend(&world.allowance, SCAN_OLD, 1500, 1000);
+	restart();
+	assert_int_equal(world.log.final, 0);
+	assert_int_equal(scan_allowance_left(&world.allowance, SCAN_OLD, 1000),
+			 500);
+	assert_false(
+		scan_allowance_is_on_pace(&world.allowance, SCAN_OLD, 1000));
+}
+
+static void a_file_of_format_1_opens(void **state)
+{
+	const struct hash roots[3] = {abi_number_word(10)};
+	uint8_t file[212];
+	struct hash checksum;
+	struct writer w;
+
+	(void)state;
+	make_anchor(10, 100);
+	writer_init(&w, file, sizeof(file));
+	write_bytes(&w, world.log.gateway.b, EVM_ADDRESS_BYTES);
+	write_bytes(&w, world.log.genesis.b, HASH_BYTES);
+	write_u64(&w, world.final);
+	write_u64(&w, 10);
+	write_u64(&w, world.head);
+	write_u64(&w, 0);
+	write_bytes(&w, roots, sizeof(roots));
+	keccak256(&checksum, file, w.size);
+	write_bytes(&w, checksum.b, HASH_BYTES);
+	assert_true(anchor_file_decode(&world.log, &world.allowance,
+				       (struct bytes){file, w.size}));
+	pass_blocks(1);
+	expect(ANCHORS_MATCH, "up to height 10");
 	assert_int_equal(world.lowest_requested, world.head);
 }
 
@@ -374,6 +537,13 @@ TEST_SUITE(test_anchor_check)
 		TEST(an_anchor_that_the_chain_reverts_is_forgotten),
 		TEST(an_endpoint_that_lags_does_not_erase_a_contradiction),
 		TEST(a_saved_log_reads_only_new_blocks_and_notices_a_restore),
+		TEST(a_limited_scan_continues_after_restarts),
+		TEST(new_anchors_are_checked_before_old_blocks),
+		TEST(a_drop_waits_for_its_anchor),
+		TEST(a_handover_hides_no_anchor_from_a_limited_scan),
+		TEST(the_anchor_before_unread_blocks_is_kept),
+		TEST(the_file_keeps_the_allowance_of_any_log),
+		TEST(a_file_of_format_1_opens),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
