@@ -96,7 +96,7 @@ const struct data_file DATA_FILES[] = {
 	 "Hash-chained log of anchors, in a network without a main chain"},
 	{"anchors.checked", DATA_NETWORK,
 	 "Progress of the comparison of the main chain's anchors with the "
-	 "ledger; safe to delete"},
+	 "ledger, and the calls spent on it; safe to delete"},
 	{"chain-[0-9]*.journal", DATA_NETWORK,
 	 "Transactions that one payer has sent to the EVM chain with this ID"},
 	{"chain-[0-9]*.mark", DATA_NETWORK,

@@ -1,38 +1,38 @@
 /* The layout of `anchors.checked`. Numbers are big-endian.
  *
  *   gateway, genesis hash, finalised block
- *   spending of each share, unread ranges, drops, bindings
- *   anchors
- *   Keccak-256 of all the above
- *   FORMAT_TAG
+ *   spending of each share, source, oldest event, unread ranges, drops,
+ * bindings anchors, each with a byte that marks it as provisional Keccak-256 of
+ * all the above FORMAT_TAG
  *
- * Format 1 has a complete log. It lacks the second line and the tag. */
+ * Format 1 has a complete log. It lacks the second line, those bytes and the
+ * tag. */
 #include "chain/anchor_file.h"
 
 #include "base/arena.h"
 
 #include <string.h>
 
-#define FORMAT_TAG    "anchors2"
-#define TAG_BYTES     (sizeof(FORMAT_TAG) - 1)
-#define U64_BYTES     sizeof(uint64_t)
-#define HEAD_BYTES    (EVM_ADDRESS_BYTES + HASH_BYTES + U64_BYTES)
-#define SHARE_BYTES   ((2 * U64_BYTES) + (SCAN_HOURS * sizeof(uint32_t)))
-#define COUNTS_BYTES  (3 * sizeof(uint32_t))
-#define RANGE_BYTES   (2 * U64_BYTES)
-#define DROP_BYTES    (2 * U64_BYTES)
-#define BINDING_BYTES (U64_BYTES + 2)
-#define ANCHOR_BYTES  (3 * (HASH_BYTES + U64_BYTES))
+#define FORMAT_TAG     "anchors2"
+#define TAG_BYTES      (sizeof(FORMAT_TAG) - 1)
+#define U64_BYTES      sizeof(uint64_t)
+#define HEAD_BYTES     (EVM_ADDRESS_BYTES + HASH_BYTES + U64_BYTES)
+#define SHARE_BYTES    ((2 * U64_BYTES) + (SCAN_HOURS * sizeof(uint32_t)))
+#define POSITION_BYTES (HASH_BYTES + U64_BYTES + (3 * sizeof(uint32_t)))
+#define RANGE_BYTES    (2 * U64_BYTES)
+#define DROP_BYTES     (2 * U64_BYTES)
+#define BINDING_BYTES  (U64_BYTES + 2)
+#define ANCHOR_BYTES   (3 * (HASH_BYTES + U64_BYTES))
 
 /* ---- Encoding ---- */
 
 static size_t size_of(const struct anchor_log *log)
 {
-	return HEAD_BYTES + (SCAN_SHARES * SHARE_BYTES) + COUNTS_BYTES +
+	return HEAD_BYTES + (SCAN_SHARES * SHARE_BYTES) + POSITION_BYTES +
 	       (log->unread.count * RANGE_BYTES) +
 	       (log->drop_count * DROP_BYTES) +
 	       (log->binding_count * BINDING_BYTES) +
-	       (log->count * ANCHOR_BYTES) + HASH_BYTES + TAG_BYTES;
+	       (log->count * (ANCHOR_BYTES + 1)) + HASH_BYTES + TAG_BYTES;
 }
 
 static void write_spending(struct writer *w, const struct scan_spending *s)
@@ -45,6 +45,8 @@ static void write_spending(struct writer *w, const struct scan_spending *s)
 
 static void write_position(struct writer *w, const struct anchor_log *log)
 {
+	write_bytes(w, log->source.b, HASH_BYTES);
+	write_u64(w, log->oldest_event);
 	write_u32(w, log->unread.count);
 	write_u32(w, (uint32_t)log->drop_count);
 	write_u32(w, (uint32_t)log->binding_count);
@@ -71,6 +73,7 @@ static void write_anchor(struct writer *w, const struct logged_anchor *a)
 	write_bytes(w, a->roots.checkpoint.b, HASH_BYTES);
 	write_bytes(w, a->roots.state_root.b, HASH_BYTES);
 	write_bytes(w, a->roots.outcome_root.b, HASH_BYTES);
+	write_u8(w, a->is_provisional);
 }
 
 struct bytes anchor_file_encode(const struct anchor_log *log,
@@ -110,6 +113,9 @@ static void read_spending(struct scan_spending *s, struct reader *r)
 
 static bool read_position(struct anchor_log *log, struct reader *r)
 {
+	read_copy(r, log->source.b, HASH_BYTES);
+	log->oldest_event = read_u64(r);
+
 	const size_t ranges = read_u32(r);
 	const size_t drops = read_u32(r);
 	const size_t bindings = read_u32(r);
@@ -139,9 +145,10 @@ static bool read_position(struct anchor_log *log, struct reader *r)
 	return true;
 }
 
-static void read_anchors(struct anchor_log *log, struct reader *r)
+static void read_anchors(struct anchor_log *log, struct reader *r,
+			 bool has_marks)
 {
-	log->count = reader_left(r) / ANCHOR_BYTES;
+	log->count = reader_left(r) / (ANCHOR_BYTES + has_marks);
 	log->anchor = mem_alloc(log->count * sizeof(*log->anchor));
 	for (size_t i = 0; i < log->count; i++) {
 		struct logged_anchor *a = &log->anchor[i];
@@ -152,6 +159,7 @@ static void read_anchors(struct anchor_log *log, struct reader *r)
 		read_copy(r, a->roots.checkpoint.b, HASH_BYTES);
 		read_copy(r, a->roots.state_root.b, HASH_BYTES);
 		read_copy(r, a->roots.outcome_root.b, HASH_BYTES);
+		a->is_provisional = has_marks && read_u8(r) != 0;
 	}
 }
 
@@ -191,7 +199,7 @@ bool anchor_file_decode(struct anchor_log *log,
 	for (unsigned i = 0; has_tag && i < SCAN_SHARES; i++)
 		read_spending(&saved.spent[i], &r);
 	if (!has_tag || read_position(log, &r))
-		read_anchors(log, &r);
+		read_anchors(log, &r, has_tag);
 	if (!reader_done(&r)) {
 		anchor_log_fini(log);
 		return false;

@@ -50,12 +50,19 @@ struct block_range anchor_log_new_blocks(const struct anchor_log *log,
 	return (struct block_range){log->final > 0 ? log->final + 1 : 0, head};
 }
 
-static void forget_from(struct anchor_log *log, uint64_t block)
+static void forget_from(struct anchor_log *log, uint64_t block, uint64_t head)
 {
+	size_t kept = 0;
 	size_t drops = 0;
 
-	while (log->count > 0 && log->anchor[log->count - 1].block >= block)
-		log->count--;
+	for (size_t i = 0; i < log->count; i++) {
+		struct logged_anchor a = log->anchor[i];
+
+		a.is_provisional |= a.block >= block;
+		if (a.block < block || (!a.is_matched && a.block <= head))
+			log->anchor[kept++] = a;
+	}
+	log->count = kept;
 	for (size_t i = 0; i < log->count; i++)
 		if (log->anchor[i].dropped_block >= block)
 			log->anchor[i].dropped_block = 0;
@@ -73,10 +80,39 @@ void anchor_log_extend(struct anchor_log *log, uint64_t head, uint64_t final)
 {
 	const struct block_range blocks = anchor_log_new_blocks(log, head);
 
-	forget_from(log, blocks.from);
+	forget_from(log, blocks.from, head);
 	block_set_add(&log->unread, blocks);
 	if (final > log->final)
 		log->final = final;
+}
+
+bool anchor_log_set_source(struct anchor_log *log, const char *url)
+{
+	const struct hash before = log->source;
+	const uint64_t top =
+		log->oldest_event > 0 ? log->oldest_event - 1 : log->final;
+
+	keccak256(&log->source, url, strlen(url));
+	if (hash_equal(&before, &log->source) || log->unread.count == 0 ||
+	    log->unread.range[0].from > 0 || log->unread.range[0].to >= top)
+		return false;
+	block_set_add(&log->unread, (struct block_range){0, top});
+	return true;
+}
+
+static void remove_provisional(struct anchor_log *log,
+			       struct block_range blocks)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < log->count; i++) {
+		const struct logged_anchor a = log->anchor[i];
+
+		if (!a.is_provisional || a.block < blocks.from ||
+		    a.block > blocks.to)
+			log->anchor[kept++] = a;
+	}
+	log->count = kept;
 }
 
 /* ---- Bindings ---- */
@@ -204,6 +240,10 @@ void anchor_log_add_page(struct anchor_log *log, struct block_range blocks,
 	bool is_ours;
 
 	block_set_remove(&log->unread, blocks);
+	remove_provisional(log, blocks);
+	if (count > 0 && (log->oldest_event == 0 ||
+			  event[0].anchor.block < log->oldest_event))
+		log->oldest_event = event[0].anchor.block;
 	for (size_t i = 0; i < count; i++)
 		if (event[i].kind == ANCHOR_BOUND)
 			add_binding(log, &event[i]);

@@ -19,6 +19,8 @@ struct logged_anchor {
 	uint64_t block;		/* of the EVM chain */
 	uint64_t dropped_block; /* of its dropAnchor, or 0 */
 	bool is_matched;	/* by the last anchor_check */
+	/* It was read before its block was finalised, and not since. */
+	bool is_provisional;
 };
 
 /* A dropAnchor whose anchor may be in an unread block. */
@@ -50,6 +52,10 @@ struct anchor_log {
 	 * A range from block 0 stands for all blocks since the deployment. */
 	uint64_t final;
 	struct block_set unread;
+	/* The hash of the last endpoint's URL, and the lowest block with an
+	 * event. */
+	struct hash source;
+	uint64_t oldest_event;
 	uint64_t last_height; /* the gateway's lastAnchor() */
 	bool is_foreign;      /* another network uses the gateway now */
 	/* Why anchors may be missing; empty if the log is complete. */
@@ -67,9 +73,16 @@ void anchor_log_fini(struct anchor_log *log);
 struct block_range anchor_log_new_blocks(const struct anchor_log *log,
 					 uint64_t head);
 /* Make those blocks unread and forget their events, because the chain may have
- * reverted them. `final` is the chain's finalised block. */
+ * reverted them. An unmatched anchor stays until its block is read again, so
+ * that an interruption hides no contradiction. `final` is the chain's finalised
+ * block. */
 void anchor_log_extend(struct anchor_log *log, uint64_t head, uint64_t final);
-/* Add all events of `blocks`, oldest first. A known anchor is never removed. */
+/* Name the endpoint of the next page. An endpoint can omit old logs, which
+ * shows only when it finds no deployment. The next endpoint therefore continues
+ * at the oldest event. Returns true if that makes blocks unread. */
+bool anchor_log_set_source(struct anchor_log *log, const char *url);
+/* Add all events of `blocks`, oldest first. Only provisional anchors are
+ * removed. */
 void anchor_log_add_page(struct anchor_log *log, struct block_range blocks,
 			 const struct anchor_event *event, size_t count);
 /* Remove each finalised, matched anchor that directly precedes another one. A

@@ -254,12 +254,14 @@ static const char *add_page(struct anchor_reader *r)
 	for (size_t i = 0; i < count && is_valid; i++)
 		is_valid = decode_event(&event[count - 1 - i], &s->found.log[i],
 					&log->genesis);
-	/* Only the oldest range ends at the deployment, because an upgrade of
-	 * the gateway could emit that event again. */
-	if (s->deployment_block > 0 && s->first == 0)
-		blocks.from = 0;
 	if (is_valid) {
 		extend_log(r);
+		/* Only the oldest range ends at the deployment, because an
+		 * upgrade of the gateway could emit that event again. */
+		if (s->deployment_block > 0 && log->unread.count > 0 &&
+		    log->unread.range[0].from == 0 &&
+		    log->unread.range[0].to >= s->deployment_block)
+			blocks.from = 0;
 		anchor_log_add_page(r->log, blocks, event, count);
 		r->blocks_read += s->blocks_read;
 	}
@@ -289,6 +291,15 @@ static void take_page(struct anchor_reader *r, enum err e,
 			     s->problem.text);
 	else
 		choose_next_blocks(r);
+}
+
+bool anchor_reader_accepts(struct anchor_reader *r, const char *url)
+{
+	if (!anchor_log_set_source(r->log, url) ||
+	    r->state != ANCHOR_READS_PAGES || !r->has_extended)
+		return true;
+	choose_next_blocks(r);
+	return false;
 }
 
 json_t *anchor_reader_requests(struct anchor_reader *r, uint64_t calls_max)

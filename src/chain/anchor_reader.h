@@ -50,6 +50,9 @@ uint64_t anchor_reader_new_left(const struct anchor_reader *r);
 /* A new list of the next requests, for chain_rpc_each(). A page has at most
  * `calls_max` calls, which must be at least ANCHOR_PAGE_CALLS. */
 json_t *anchor_reader_requests(struct anchor_reader *r, uint64_t calls_max);
+/* Call with the endpoint that has responded. Returns false if the response must
+ * be dropped, because that endpoint has to read later blocks first. */
+bool anchor_reader_accepts(struct anchor_reader *r, const char *url);
 /* Process the outcome of those requests, as chain_rpc_done receives it. */
 void anchor_reader_take(struct anchor_reader *r, enum err e,
 			const json_t *results, const struct err_text *text);

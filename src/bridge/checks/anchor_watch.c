@@ -392,7 +392,9 @@ static void on_response(void *context, enum err e, const json_t *results,
 		spend(w, rpc.request_calls > w->prepaid
 				 ? rpc.request_calls - w->prepaid
 				 : 0);
-	anchor_reader_take(&w->reader, e, results, text);
+	if (e || anchor_reader_accepts(&w->reader,
+				       w->chain->config->endpoints[rpc.in_use]))
+		anchor_reader_take(&w->reader, e, results, text);
 	w->step = WATCH_IDLE;
 	w->resume_ms =
 		clock_mono_ms() + (anchor_reader_waits(r) ? PAUSE_MS : 0);

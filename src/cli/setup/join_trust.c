@@ -58,6 +58,7 @@ static enum err read_anchors(struct anchor_log *log, const struct cli *cli,
 
 		e = chain_client_open(&client, config->endpoints[i],
 				      config->chain_id, text);
+		(void)anchor_log_set_source(log, config->endpoints[i]);
 		if (!e)
 			e = anchor_search(log, client, cli, text);
 		has_read |= !e;

@@ -242,6 +242,46 @@ static void a_later_anchor_does_not_hide_a_rollback(void **state)
 	expect(ANCHORS_CONTRADICTED, "anchor 20,");
 }
 
+static void another_endpoint_reads_the_blocks_without_logs_again(void **state)
+{
+	(void)state;
+	pass_blocks(1000);
+	store_anchor(20);
+	world.oldest_block = world.head + 1;
+	pass_blocks(100);
+	make_anchor(30, 300);
+	limit_readings();
+	(void)anchor_log_set_source(&world.log, "pruned");
+	expect(ANCHORS_NOT_PROVEN, "");
+	assert_true(world.lowest_requested < world.oldest_block - 1);
+	restart();
+	assert_false(anchor_log_set_source(&world.log, "pruned"));
+	assert_true(anchor_log_set_source(&world.log, "archive"));
+	world.oldest_block = world.calls_max = 0;
+	expect(ANCHORS_CONTRADICTED, "anchor 20,");
+}
+
+static void an_interrupted_reading_keeps_a_contradiction(void **state)
+{
+	(void)state;
+	make_anchor(10, 100);
+	store_anchor(20);
+
+	const uint64_t final = world.final - 1;
+
+	make_anchor(30, 300);
+	world.final = final;
+	expect(ANCHORS_CONTRADICTED, "anchor 20,");
+	pass_blocks(1000);
+	limit_readings();
+	expect(ANCHORS_CONTRADICTED, "anchor 20,");
+	restart();
+	/* The chain has reverted that anchor. */
+	json_array_remove(world.logs, 2);
+	world.calls_max = 0;
+	expect(ANCHORS_MATCH, "");
+}
+
 static void a_false_outcome_root_is_a_contradiction(void **state)
 {
 	const struct hash roots[3] = {abi_number_word(10), {{0}}, {{1}}};
@@ -527,6 +567,8 @@ TEST_SUITE(test_anchor_check)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_later_anchor_does_not_hide_a_rollback),
+		TEST(another_endpoint_reads_the_blocks_without_logs_again),
+		TEST(an_interrupted_reading_keeps_a_contradiction),
 		TEST(a_false_outcome_root_is_a_contradiction),
 		TEST(only_a_node_that_is_not_in_sync_is_behind),
 		TEST(a_ledger_without_new_blocks_accuses_nobody),
