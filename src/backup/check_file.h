@@ -1,10 +1,13 @@
-/* The durable state of node/recovery/backup_check.h, as a JSON object in the
- * data directory. Only the holder of the directory's lock may change it.
+/* The record of later backups (later.h), as a JSON object in the data
+ * directory. The holder of the directory's lock owns it. `backup rotate` only
+ * adds names, and does so at each run, because a running node may overwrite
+ * them.
  *
  * - height: the node's height at the first start whose check is unfinished.
  * - first_new: the height of the first block that was made after that start,
  *   and started_ms, the time of the start.
- * - later: the names of the backups that the node's data lacks, as keys.
+ * - later: the names of the backups that the node's data lacks, as keys. The
+ *   value is true, or the listing's entry for a name of an earlier release.
  * - dismissed: the same for the backups that the operator has abandoned.
  * - confirmed_ms: the time of a confirmation that no listing has followed. */
 #ifndef BCAI_BACKUP_CHECK_FILE_H
@@ -26,9 +29,8 @@ enum err backup_check_file_save(const json_t *record, const char *data_dir,
 void backup_check_file_confirm(json_t *record);
 /* The same in the file of a stopped node, except for the backups in `later`.
  * The operator may have restored the wrong file, so the node checks those
- * again. The argument `later` adds a name to them, unless it is empty. */
+ * again. */
 enum err backup_check_file_confirm_stopped(const char *data_dir,
-					   const char *later,
 					   struct err_text *text) MUST_USE;
 
 #endif

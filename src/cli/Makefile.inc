@@ -75,6 +75,7 @@ libcli_a_SOURCES = \
 	src/cli/data/backup_create.c src/cli/data/backup_create.h \
 	src/cli/data/affected_votes.c src/cli/data/affected_votes.h \
 	src/cli/data/backup_recipients.c src/cli/data/backup_recipients.h \
+	src/cli/data/backup_probe.c src/cli/data/backup_probe.h \
 	src/cli/data/backup_prune.c \
 	src/cli/data/backup_prune.h \
 	src/cli/data/backup_rotate.c \

@@ -52,6 +52,7 @@ tests_daemon_programs_unbounded_gov_LDADD = $(CLI_LIBS)
 
 # For LD_PRELOAD; never with the flags of sanitizers or coverage.
 PRELOADED = tests/daemon/programs/clockstep.so tests/daemon/programs/killstep.so \
+	tests/daemon/programs/lostmount.so \
 	tests/daemon/programs/shortpages.so tests/daemon/programs/slowsync.so \
 	tests/daemon/programs/socketsignal.so tests/daemon/programs/tokendevice.so
 check_DATA += $(PRELOADED)

@@ -1,7 +1,7 @@
 #include "cli/data/backup_copy.h"
 
 #include "backup/check_file.h"
-#include "backup/name.h"
+#include "backup/later.h"
 #include "backup/rotated.h"
 #include "backup/shell.h"
 #include "base/clock.h"
@@ -10,6 +10,8 @@
 #include "cli/data/backup_state.h"
 #include "cli/data/block_digest.h"
 #include "cli/server/site.h"
+#include "cli/setup/data_dir.h"
+#include "storage/signlog.h"
 
 #include <errno.h>
 #include <string.h>
@@ -17,7 +19,6 @@
 #include <time.h>
 
 /* A copy that hangs delays the next backup, so its time is limited. */
-#define BASE_MS	     120000u
 #define BYTES_PER_MS 100u
 
 struct outcome {
@@ -49,8 +50,9 @@ static enum err run(const struct cli *cli, const char *command,
 	if (path[0] && stat(path, &st) != 0)
 		return file_fail(text, errno, "read", path);
 	shell.timeout_ms = cli->timeout_given ? cli->timeout_ms
-					      : BASE_MS + (uint64_t)st.st_size /
-								  BYTES_PER_MS;
+					      : BACKUP_LIST_TIMEOUT_MS +
+							(uint64_t)st.st_size /
+								BYTES_PER_MS;
 	text->text[0] = '\0';
 	loop = ev_default_loop(EVFLAG_AUTO);
 	e = backup_shell_start(&child, loop, &shell, on_end, &outcome, text);
@@ -109,38 +111,128 @@ static bool is_unexpected(const json_t *copies, const char *name)
 	       strncmp(name + network, stamp, strlen(stamp)) <= 0;
 }
 
-const char *backup_copy_find_later(const json_t *state, json_t *list)
+/* Records of earlier releases name such a copy in `later`. */
+static bool is_unknown(const json_t *state, const char *name)
 {
 	const json_t *copies = json_object_get(state, "copies");
-	const char *later = json_get_text(copies, "later"), *found = NULL,
-		   *name;
+
+	return strcmp(name, json_get_text(copies, "later")) == 0 ||
+	       (is_unexpected(copies, name) && !is_own(state, name));
+}
+
+const char *backup_copy_find_unknown(const json_t *state, json_t *list)
+{
+	const char *found = NULL, *name;
 	json_t *size;
 
-	if (json_object_get(list, later))
-		return later;
 	json_object_foreach (list, name, size) {
-		if (is_unexpected(copies, name) && !is_own(state, name) &&
+		if (is_unknown(state, name) &&
 		    (!found || strcmp(name, found) > 0))
 			found = name;
 	}
 	return found;
 }
 
-/* The next upload would hide the evidence, so it is recorded first. A failed
- * upload may leave a copy, so its name becomes known beforehand. */
-static void record_later(const struct cli *cli, const struct config *config,
-			 json_t *state)
+/* The caller owns the result. */
+static json_t *select_unknown(const json_t *state, json_t *list)
+{
+	json_t *unknown = json_object(), *entry;
+	const char *name;
+
+	json_object_foreach (list, name, entry) {
+		if (is_unknown(state, name))
+			json_object_set(unknown, name, entry);
+	}
+	return unknown;
+}
+
+/* The ledger of the backup that is about to be uploaded. */
+struct upload {
+	struct cli *cli;
+	uint64_t height;
+	bool compares_blocks;
+	struct signlog_identity own;
+	json_t *record; /* owned; see backup/check_file.h */
+};
+
+/* A stopped node cannot update the record after a restore, so the blocks are
+ * compared. Without the block, the record stays as it is. */
+static bool lacks_block(const void *upload, const char *file,
+			const struct backup_name *name)
+{
+	const struct upload *u = upload;
+	struct err_text text;
+	struct hash digest;
+
+	if (name->height > u->height || !name->block[0])
+		return name->height > u->height;
+	if (!u->compares_blocks ||
+	    block_digest_read(&digest, u->cli, name->height, &text))
+		return json_object_get(json_object_get(u->record, "later"),
+				       file) != NULL;
+	return !backup_id_matches(name->block, digest.b);
+}
+
+/* The comparison of blocks locks the directory of a stopped node, which the
+ * frequent timer must not do. */
+static struct backup_comparison open_upload(struct upload *u, struct cli *cli,
+					    const json_t *state,
+					    bool is_running)
+{
+	struct backup_name name;
+	struct err_text text;
+
+	*u = (struct upload){.cli = cli,
+			     .compares_blocks =
+				     is_running || !cli_flag(cli, "if-changed"),
+			     .record = backup_check_file_load(cli->data_dir)};
+	if (backup_name_parse(&name, json_get_text(state, "file")))
+		u->height = name.height;
+	if (data_dir_identity(cli, &u->own, &text))
+		cli_note(cli, "warning: cannot check for later backups: %s",
+			 text.text);
+	return (struct backup_comparison){.genesis = &u->own.genesis,
+					  .node = &u->own.key,
+					  .lacks_block = lacks_block,
+					  .context = u};
+}
+
+/* The node may be stopped, or unable to list the copies. */
+static void record_later(struct cli *cli, const json_t *state, json_t *list)
+{
+	struct upload u;
+	const struct backup_comparison with =
+		open_upload(&u, cli, state, false);
+	const json_t *later = json_object_get(u.record, "later");
+	const size_t count = json_object_size(later);
+	json_auto_t *unknown = select_unknown(state, list);
+	struct err_text text;
+
+	backup_later_add(u.record, unknown, &with);
+	if (json_object_size(later) > count &&
+	    backup_check_file_save(u.record, cli->data_dir, &text))
+		cli_note(cli, "warning: %s", text.text);
+	json_decref(u.record);
+}
+
+/* The next upload must not hide an unknown copy, so `known` never passes it. A
+ * failed upload may leave a copy, so its name becomes known beforehand. */
+static void check_destination(struct cli *cli, const struct config *config,
+			      json_t *state)
 {
 	json_t *copies = json_object_get(state, "copies");
+	const char *name = basename(json_get_text(state, "file"));
+	const char *unknown = NULL;
 	json_auto_t *list = NULL;
 	struct err_text text;
-	const char *name = basename(json_get_text(state, "file")), *later;
+	enum err e = ERR_OK;
 
-	if (!config->backup_list[0] || !json_get_text(copies, "known")[0]) {
-		json_put(copies, "known", json_cstring(name));
-	} else if (!backup_copy_list(cli, config, &list, &text)) {
-		later = backup_copy_find_later(state, list);
-		json_put(copies, "later", json_cstring(later ? later : ""));
+	if (config->backup_list[0] && json_get_text(copies, "known")[0])
+		e = backup_copy_list(cli, config, &list, &text);
+	unknown = backup_copy_find_unknown(state, list);
+	if (unknown)
+		record_later(cli, state, list);
+	if (!e && (!unknown || strcmp(unknown, name) > 0)) {
 		json_put(copies, "known", json_cstring(name));
 		json_object_del(copies, "unlisted");
 	} else if (!json_object_get(copies, "unlisted")) {
@@ -151,49 +243,11 @@ static void record_later(const struct cli *cli, const struct config *config,
 		cli_note(cli, "warning: %s", text.text);
 }
 
-/* 0 for a name without a height. */
-static uint64_t height_of(const char *path)
-{
-	struct backup_name name;
-
-	return backup_name_parse(&name, path) ? name.height : 0;
-}
-
-static bool has_last_block(struct cli *cli, const char *copy)
-{
-	struct backup_name name;
-	struct err_text text;
-	struct hash digest;
-
-	return backup_name_parse(&name, copy) &&
-	       !block_digest_read(&digest, cli, name.height, &text) &&
-	       backup_id_matches(name.block, digest.b);
-}
-
-/* The highest copy that the node has reported as later, or "". A stopped node
- * cannot update its record after a restore, so the blocks are compared. That
- * locks its directory, which the frequent timer must not do. */
-static const char *find_reported(struct cli *cli, json_t *record,
-				 const char *path, bool is_running)
-{
-	const bool compares = is_running || !cli_flag(cli, "if-changed");
-	const char *found = "", *copy;
-	json_t *flag;
-
-	json_object_foreach (json_object_get(record, "later"), copy, flag) {
-		if (height_of(copy) > height_of(found) &&
-		    (height_of(path) < height_of(copy) || !compares ||
-		     !has_last_block(cli, copy)))
-			found = copy;
-	}
-	return found;
-}
-
 /* An outdated ledger would become the newest copy, which an operator restores.
- * The name in `state` covers a node that has not listed the copies yet. It
- * cannot stop the copies of a node that signs, because it may come from a
- * second server. After a restore, it cannot stop those of a running node that
- * has no doubt, because a rollback may have abandoned that copy. */
+ * The record cannot stop the copies of a node that signs, because a name may
+ * come from a second server. A running node without doubt may not have listed
+ * the copies yet, so only the unknown copies count for it. After a restore,
+ * even those may belong to a history that a rollback has abandoned. */
 static enum err check_not_outdated(struct cli *cli, const json_t *state,
 				   bool is_restored, struct err_text *text)
 {
@@ -204,29 +258,34 @@ static enum err check_not_outdated(struct cli *cli, const json_t *state,
 
 	json_auto_t *recovery =
 		status ? rules_lookup(cli, "validator.recovery", NULL) : NULL;
-	json_auto_t *record = backup_check_file_load(cli->data_dir);
 	const char *evidence = json_get_text(recovery, "evidence");
-	const char *path = json_get_text(state, "file");
-	const char *listed =
-		json_get_text(json_object_get(state, "copies"), "later");
-	const char *later = "";
+	const bool has_no_doubt = strcmp(evidence, "none") == 0;
 
 	admin_client_close(&cli->client);
-	if (strcmp(evidence, "none") != 0)
-		later = find_reported(cli, record, path, status != NULL);
-	else if (is_restored)
+	if (has_no_doubt && is_restored)
 		return ERR_OK;
-	if (!later[0] && height_of(path) < height_of(listed) &&
-	    !json_object_get(json_object_get(record, "dismissed"), listed))
-		later = listed;
-	if (!later[0] && strcmp(evidence, "later-backup") != 0)
+
+	struct upload u;
+	const struct backup_comparison with =
+		open_upload(&u, cli, state, status != NULL);
+	json_auto_t *record = u.record;
+	struct backup_name name;
+
+	if (has_no_doubt)
+		json_put(record, "later",
+			 select_unknown(state,
+					json_object_get(record, "later")));
+
+	const char *later = backup_later_find(&name, record, &with);
+
+	if (!later && strcmp(evidence, "later-backup") != 0)
 		return ERR_OK;
 	return err_set(
 		text, ERR_CHECK_FAILED,
 		"the ledger is older than %s, so it was not uploaded; ballots "
 		"may be lost; see \"After a provider's snapshot\" in "
 		"operations/site.md",
-		later[0] ? later : "one of its backups");
+		later ? later : "one of its backups");
 }
 
 /* A restore writes genesis.json again, but may leave the record in place. After
@@ -279,7 +338,7 @@ enum err backup_copy_run(struct cli *cli, const struct config *config,
 	char day[4];
 
 	strftime(day, sizeof(day), "%d", gmtime_r(&now, &parts));
-	record_later(cli, config, state);
+	check_destination(cli, config, state);
 
 	/* A copy without keys cannot replace the last copy with keys. */
 	const bool uses_spare =

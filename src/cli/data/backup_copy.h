@@ -16,8 +16,8 @@ enum err backup_copy_run(struct cli *cli, const struct config *config,
  * its size, or to null if the command prints no size. */
 enum err backup_copy_list(const struct cli *cli, const struct config *config,
 			  json_t **out, struct err_text *text) MUST_USE;
-/* A copy in `list` that is later than this server's record, or NULL. It shows
- * that the machine was rolled back, or that a second server runs. */
-const char *backup_copy_find_later(const json_t *state, json_t *list);
+/* The newest copy in `list` that this server has no record of making, or NULL.
+ * It shows that the machine was rolled back, or that a second server runs. */
+const char *backup_copy_find_unknown(const json_t *state, json_t *list);
 
 #endif

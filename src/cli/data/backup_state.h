@@ -15,10 +15,10 @@
  * - started_ms, ended_ms, took_ms, error: the last attempt.
  * - copied, copy_error: the last file that was copied, and a later failure.
  * - copies: the name of the last copy for each day of the month. Also
- *   known, the name up to which copies are expected, and later, the last result
- *   of backup_copy_find_later(). unlisted is the first copy since backup_list
- *   began to fail. with_keys is the last copy that includes the keys, and spare
- *   the last copy that would have superseded such a copy. */
+ *   known and unlisted, between which this server has made no copy. unlisted is
+ *   the first copy since backup_list began to fail, or to show an unknown copy.
+ *   with_keys is the last copy that includes the keys, and spare the last copy
+ *   that would have superseded such a copy. */
 #ifndef BCAI_CLI_DATA_BACKUP_STATE_H
 #define BCAI_CLI_DATA_BACKUP_STATE_H
 

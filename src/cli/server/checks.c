@@ -4,6 +4,7 @@
 #include "cli/core/render.h"
 #include "cli/data/backup_access.h"
 #include "cli/data/backup_copy.h"
+#include "cli/data/backup_probe.h"
 #include "cli/data/backup_state.h"
 #include "cli/mail/service.h"
 #include "cli/server/direct.h"
@@ -15,7 +16,6 @@
 
 #include <errno.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 /* A day, with a margin for the timer's random delay and for summer time. */
@@ -119,19 +119,29 @@ static void check_passphrase(json_t *findings, const char *dir)
 
 /* Returns false, with the cause. The units are checked too, because a run that
  * is killed or cannot start records nothing. */
-static bool backups_work(const char *dir, uint64_t age_ms, struct err_text *why)
+static bool backups_work(const struct cli *cli, uint64_t age_ms,
+			 struct err_text *why)
 {
+	const char *dir = cli->data_dir;
 	json_t *state = site_read_record(dir, BACKUP_STATE_FILE);
 	const char *file = json_get_text(state, "file"),
 		   *error = json_get_text(state, "error");
+	const int failure =
+		file[0] ? backup_probe(file, cli->timeout_ms).error : 0;
 	enum err e = ERR_OK;
 
-	if (error[0])
+	/* Another account may be unable to enter the directory. */
+	if (failure && failure != ENOENT && failure != EACCES)
+		e = err_set(why, ERR_IO,
+			    "cannot reach the last backup, %s: %s; check the "
+			    "mount of its directory",
+			    file, strerror(failure));
+	else if (error[0])
 		e = err_set(why, ERR_IO, "the last attempt failed: %s", error);
 	else if (age_ms > BACKUP_AGE_MAX_MS)
 		e = err_set(why, ERR_IO, "the last backup is %s old",
 			    show_duration(age_ms));
-	else if (file[0] && access(file, F_OK) != 0 && errno == ENOENT)
+	else if (failure == ENOENT)
 		e = err_set(why, ERR_IO, "the last backup, %s, is missing",
 			    file);
 	else if (!json_get_text(state, "copy_error")[0] &&
@@ -143,13 +153,14 @@ static bool backups_work(const char *dir, uint64_t age_ms, struct err_text *why)
 }
 
 /* Other nodes may have another schedule, so they only get a warning. */
-static void check_backups(json_t *findings, const char *dir, bool is_site)
+static void check_backups(const struct cli *cli, json_t *findings, bool is_site)
 {
+	const char *dir = cli->data_dir;
 	const uint64_t made_ms = backup_mark_read(dir);
 	const uint64_t age_ms =
 		made_ms ? clock_span_ms(made_ms, clock_wall_ms()) : 0;
 	struct err_text why;
-	const bool work = backups_work(dir, age_ms, &why);
+	const bool work = backups_work(cli, age_ms, &why);
 
 	if (!work && is_site)
 		add_finding(findings, "backup", false, "%s%s", why.text,
@@ -169,14 +180,18 @@ static void check_backups(json_t *findings, const char *dir, bool is_site)
 			    show_time(made_ms));
 }
 
-static bool is_listed(const json_t *list, const char *path)
+static bool is_listed(const struct cli *cli, const json_t *list,
+		      const char *path)
 {
 	const json_t *size = json_object_get(list, basename(path));
-	struct stat st;
 
-	return size &&
-	       (json_is_null(size) || stat(path, &st) != 0 ||
-		json_get_number(list, basename(path)) == (uint64_t)st.st_size);
+	if (!size || json_is_null(size))
+		return size != NULL;
+
+	const struct backup_probe local = backup_probe(path, cli->timeout_ms);
+
+	return local.error ||
+	       json_get_number(list, basename(path)) == local.size;
 }
 
 /* A timer may replace the copy while the list is made. */
@@ -187,7 +202,7 @@ static void check_destination(const struct cli *cli, json_t *findings,
 	json_auto_t *list = NULL;
 	const enum err e = backup_copy_list(cli, config, &list, &text);
 	json_auto_t *state = site_read_record(cli->data_dir, BACKUP_STATE_FILE);
-	const char *later = backup_copy_find_later(state, list);
+	const char *later = backup_copy_find_unknown(state, list);
 
 	if (e)
 		add_finding(findings, "copy", false, "backup_list failed: %s",
@@ -203,7 +218,7 @@ static void check_destination(const struct cli *cli, json_t *findings,
 		add_finding_warning(
 			findings, "copy",
 			"not verified, because a new backup is being copied");
-	else if (!is_listed(list, copied))
+	else if (!is_listed(cli, list, copied))
 		add_finding(findings, "copy", false,
 			    "%s is missing at the destination, or has another "
 			    "size; check the storage, and make a new backup",
@@ -284,7 +299,7 @@ void site_check(struct cli *cli, json_t *findings, bool notifies)
 		check_units(findings, dir, host, config_get(set));
 	if (host)
 		check_passphrase(findings, dir);
-	check_backups(findings, dir, host != NULL);
+	check_backups(cli, findings, host != NULL);
 	if (host || config_get(set)->backup_copy[0])
 		site_check_copy(cli, findings);
 	mail_service_check(cli, findings, !notifies);

@@ -378,20 +378,27 @@ def test_machine_snapshot_removes_no_later_copy(context):
     assert lost in site.failures("copy")
     assert lost in site("backup", "rotate", site.backups, expect=1).err
     assert max(os.listdir(site.home / "remote/club")) == lost
+    record = site.folder / "backup-check.json"
+    assert lost in json.loads(record.read_text())["later"]
+    record.unlink()
 
     # A later copy of a second server does not stop the copies of a node that signs.
     higher = lost.rsplit("-", 2)[0] + "-9999-00000000.backup"
     (site.home / "remote/club" / lost).rename(site.home / higher)
     with site.running():
         (site.home / higher).rename(site.home / "remote/club" / higher)
-        site.record(copies={**json.loads((site.folder / "backup-state.json").read_text())["copies"], "later": higher})
         rotate()
         last, copies = rotate(), set(os.listdir(site.home / "remote/club"))
     passed_midnight = time.strftime("%F", time.gmtime()) not in first
     assert copies >= {higher, last} and len(copies) <= 2 + passed_midnight
     assert higher in site.failures("copy")
-    (site.home / "remote/club" / higher).unlink()
+    (site.home / "remote/club" / higher).rename(site.home / higher)
     assert site.failures("copy") == ""
+
+    # The record of an earlier release names the copy itself.
+    (site.home / higher).rename(site.home / "remote/club" / higher)
+    site.record(copies={"known": last, "later": higher})
+    assert higher in site.failures("copy")
 
 
 def test_dead_mail_account_fails_the_checks(context):
