@@ -40,17 +40,19 @@ static bool is_later(struct backup_name *name, const char *file,
 	       with->lacks_block(with->context, file, name);
 }
 
-/* A confirmation covers the files that existed at its time. These include files
- * with a future date, which come from a wrong clock. */
+/* A confirmation covers the files that existed at its time. Until the next
+ * block, these include files with a future date, which come from a wrong clock.
+ */
 static bool is_confirmed(const json_t *record, const char *file,
-			 const struct hash *genesis)
+			 const struct backup_comparison *with)
 {
 	const uint64_t confirmed_ms = (uint64_t)json_integer_value(
 		json_object_get(record, "confirmed_ms"));
 
 	return confirmed_ms > 0 &&
-	       (backup_name_precedes(file, genesis, confirmed_ms + 1) ||
-		is_in_future(file, genesis));
+	       (backup_name_precedes(file, with->genesis, confirmed_ms + 1) ||
+		(confirmed_ms > with->height_ms &&
+		 is_in_future(file, with->genesis)));
 }
 
 void backup_later_add(json_t *record, json_t *listing,
@@ -68,9 +70,8 @@ void backup_later_add(json_t *record, json_t *listing,
 		    json_object_get(dismissed, file) ||
 		    !is_later(&name, file, entry, with))
 			continue;
-		json_object_set(is_confirmed(record, file, with->genesis)
-					? dismissed
-					: later,
+		json_object_set(is_confirmed(record, file, with) ? dismissed
+								 : later,
 				file, name.block[0] ? json_true() : entry);
 	}
 }

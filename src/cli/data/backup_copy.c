@@ -246,8 +246,8 @@ static void check_destination(struct cli *cli, const struct config *config,
 /* An outdated ledger would become the newest copy, which an operator restores.
  * The record cannot stop the copies of a node that signs, because a name may
  * come from a second server. A running node without doubt may not have listed
- * the copies yet, so only the unknown copies count for it. After a restore,
- * even those may belong to a history that a rollback has abandoned. */
+ * the copies yet, so only unknown copies above its height count for it. After a
+ * restore, even those may belong to a history that a rollback has abandoned. */
 static enum err check_not_outdated(struct cli *cli, const json_t *state,
 				   bool is_restored, struct err_text *text)
 {
@@ -266,15 +266,17 @@ static enum err check_not_outdated(struct cli *cli, const json_t *state,
 		return ERR_OK;
 
 	struct upload u;
-	const struct backup_comparison with =
+	struct backup_comparison with =
 		open_upload(&u, cli, state, status != NULL);
 	json_auto_t *record = u.record;
 	struct backup_name name;
 
-	if (has_no_doubt)
+	if (has_no_doubt) {
+		with.height = u.height;
 		json_put(record, "later",
 			 select_unknown(state,
 					json_object_get(record, "later")));
+	}
 
 	const char *later = backup_later_find(&name, record, &with);
 

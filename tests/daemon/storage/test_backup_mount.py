@@ -6,6 +6,7 @@ import os
 import pathlib
 import shutil
 import signal
+import time
 
 import pytest
 
@@ -178,6 +179,19 @@ def test_a_hung_directory_does_not_hide_the_copies(context: Context, monkeypatch
     later = return_to_old_copy(node, mount.path)
     configure(node, f"backup_list: echo {later.name}")
     mount.hung.touch()
+    node.start(ready=False)
+    wait_until("the node names the backup", 60, lambda: later.name in signing_row(node))
+
+
+def test_an_earlier_confirmation_dismisses_no_backup_from_the_future(context: Context) -> None:
+    """The node returns to old data with a clock that is behind."""
+    node, = context.network(validators=1).nodes
+    node.stop()
+    at(node.network, node.folder)("key", "recover-sign-log", "--replace", "--yes")
+    node.start()
+    later = return_to_old_copy(node, pathlib.Path(context.folder, "share"))
+    year = time.strftime("%Y", time.gmtime())
+    later = later.rename(later.with_name(later.name.replace(f"-{year}", f"-{int(year) + 4}", 1)))
     node.start(ready=False)
     wait_until("the node names the backup", 60, lambda: later.name in signing_row(node))
 
