@@ -69,10 +69,14 @@ void backup_check_file_confirm(json_t *record)
 }
 
 enum err backup_check_file_confirm_stopped(const char *data_dir,
+					   const char *later,
 					   struct err_text *text)
 {
 	json_auto_t *record = backup_check_file_load(data_dir);
 
+	if (later[0])
+		json_object_set_new(json_object_get(record, "later"), later,
+				    json_true());
 	dismiss_unknown(record);
 	return backup_check_file_save(record, data_dir, text);
 }

@@ -29,8 +29,9 @@ enum err backup_check_file_save(const json_t *record, const char *data_dir,
 void backup_check_file_confirm(json_t *record);
 /* The same in the file of a stopped node, except for the backups in `later`.
  * The operator may have restored the wrong file, so the node checks those
- * again. */
+ * again. The argument `later` adds a name to them, unless it is empty. */
 enum err backup_check_file_confirm_stopped(const char *data_dir,
+					   const char *later,
 					   struct err_text *text) MUST_USE;
 
 #endif

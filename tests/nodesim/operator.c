@@ -387,7 +387,7 @@ void operator_replace_sign_log(struct host *h, bool confirms)
 					  .is_sole = confirms};
 
 	MUST(recovery_file_deliver(h->name, &ev, NULL));
-	MUST(backup_check_file_confirm_stopped(h->name, NULL));
+	MUST(backup_check_file_confirm_stopped(h->name, "", NULL));
 	MUST(signed_epochs_remove(h->name, NULL));
 	consensus_lost_record(record);
 	unlink(path);

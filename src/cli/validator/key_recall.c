@@ -63,6 +63,16 @@ static bool awaits_recovery(const char *path,
 	return !e && is_unknown;
 }
 
+/* Release 0.7.0 stored a later copy in the record of `backup rotate`. */
+static enum err confirm_backups(const char *dir, struct err_text *text)
+{
+	json_auto_t *state = site_read_record(dir, BACKUP_STATE_FILE);
+
+	return backup_check_file_confirm_stopped(
+		dir, json_get_text(json_object_get(state, "copies"), "later"),
+		text);
+}
+
 static enum err prepare(const struct cli *cli, const char *path,
 			const struct signlog_identity *identity, bool is_sole,
 			struct err_text *text)
@@ -88,7 +98,7 @@ static enum err prepare(const struct cli *cli, const char *path,
 	if (!e)
 		e = recovery_file_deliver(dir, &lost, text);
 	if (!e)
-		e = backup_check_file_confirm_stopped(dir, text);
+		e = confirm_backups(dir, text);
 	if (e)
 		return e;
 	backup_begin_series(dir);

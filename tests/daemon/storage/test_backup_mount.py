@@ -2,6 +2,7 @@
 
 import dataclasses
 import errno
+import json
 import os
 import pathlib
 import shutil
@@ -208,3 +209,14 @@ def test_an_earlier_confirmation_does_not_end_the_wait(context: Context, monkeyp
     mount.hung.touch()
     node.start(ready=False)
     assert WAITS in signing_row(node)
+
+
+def test_a_new_sign_log_keeps_the_later_copy_of_an_earlier_release(context: Context) -> None:
+    """The operator may have restored another file than the copy that the old record names."""
+    node, = context.network(validators=1).nodes
+    later = return_to_old_copy(node, pathlib.Path(context.folder, "share"))
+    later.unlink()
+    pathlib.Path(node.folder, "backup-state.json").write_text(json.dumps({"copies": {"later": later.name}}))
+    at(node.network, node.folder)("key", "recover-sign-log", "--replace", "--yes")
+    node.start(ready=False)
+    wait_until("the node names the backup", 60, lambda: later.name in signing_row(node))
