@@ -42,17 +42,20 @@ static void choose_retention(struct rotation *r)
 }
 
 /* A backup after the last recorded attempt shows that the record is an old
- * copy, unless the record cannot be written. */
+ * copy, unless the record cannot be written. It may predate the first run in
+ * this directory. */
 static bool is_old_copy(const struct rotation *r)
 {
 	const char *data_dir = r->cli->data_dir;
+	const uint64_t ended_ms = json_get_number(r->state, "ended_ms");
 	struct signlog_identity own;
 	struct err_text text;
 
 	return !data_dir_identity(r->cli, &own, &text) &&
-	       backup_was_rotated_since(
-		       json_get_text(r->state, "dir"), &own.genesis, &own.key,
-		       json_get_number(r->state, "ended_ms")) &&
+	       (backup_was_rotated_since(json_get_text(r->state, "dir"),
+					 &own.genesis, &own.key, ended_ms) ||
+		backup_was_rotated_since(r->dir, &own.genesis, &own.key,
+					 ended_ms)) &&
 	       !backup_state_save(r->state, data_dir, &text);
 }
 

@@ -220,3 +220,13 @@ def test_a_new_sign_log_keeps_the_later_copy_of_an_earlier_release(context: Cont
     at(node.network, node.folder)("key", "recover-sign-log", "--replace", "--yes")
     node.start(ready=False)
     wait_until("the node names the backup", 60, lambda: later.name in signing_row(node))
+
+
+def test_a_copy_from_before_the_first_rotation_deletes_no_later_backup(context: Context) -> None:
+    """The old copy has no record that names the directory."""
+    node, = context.network(validators=1).nodes
+    directory = pathlib.Path(context.folder, "share")
+    later = return_to_old_copy(node, directory)
+    pathlib.Path(node.folder, "backup-state.json").unlink()
+    assert rotate(node, directory) != later
+    assert later.exists()
