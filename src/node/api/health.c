@@ -188,7 +188,7 @@ static void check_signing(struct admin_check *out, const struct diagnosis *d)
 			  (own == ABSENCE_NONE && !n->clock_hold.is_active &&
 			   !keeps_missing_blocks(n));
 	if (evidence == DOUBT_LOST_BLOCKS || evidence == DOUBT_CONFLICT ||
-	    evidence == DOUBT_LATER_BACKUP)
+	    evidence == DOUBT_LATER_BACKUP || evidence == DOUBT_PEER_AHEAD)
 		out->ok = false;
 	out->is_token =
 		own == ABSENCE_TOKEN || (out->ok && token == TOKEN_FAILS);
