@@ -763,15 +763,16 @@ static int emit_crowd(struct cli *cli, json_t *value)
 
 static enum err run_load(struct load *l, json_t **out)
 {
-	/* A nonce beyond a client's window is refused, and the client's next
-	 * ballot could overtake its repetition. */
 	struct bulk_run run = {.what = "votes",
-			       .span = LIMIT_NONCE_WINDOW * l->clients,
 			       .rate = l->rate,
 			       .limit_ms = l->seconds * 1000,
 			       .in_flight = (uint32_t)l->in_flight};
 	enum err e = open_lab(l);
 
+	/* A nonce beyond a client's window is refused, and the client's next
+	 * ballot could overtake its repetition. The network's keys limit the
+	 * number of clients. */
+	run.span = LIMIT_NONCE_WINDOW * l->clients;
 	if (!e)
 		e = delegate_all(l);
 	if (!e)

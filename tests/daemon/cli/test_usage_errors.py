@@ -50,8 +50,9 @@ def test_usage_abbreviated_tx(context):
         told(node.cli(*command, tx[:3]), 3, "too short", "first 4 digits")
         told(node.cli(*command, "the-vote"), 3, "64 hex digits")
     # Among 1,500 ids, two almost certainly share their first four digits.
-    node.cli("load", "--network", net.folder, "--txs", "1500", "--rate", "0",
-             expect=0, timeout=120)
+    sent = node.cli("load", "--network", net.folder, "--txs", "1500", "--rate", "0",
+                    "--seconds", "100", expect=0, timeout=120).data
+    assert sent["finalised"] == 1500, sent
     seen, pair = {}, None
     for height in range(1, node.height() + 1):
         for row in node.rpc("block.get", height=height)["txs"]:
